@@ -286,9 +286,12 @@ pub(crate) fn to_json_envelope(answer: JsonResult) -> String {
 }
 
 /// Renders a suggestion with the method names of JavaScript.
-fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
+pub(crate) fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
     Some(match suggestion {
         Suggestion::Option(name) => format!("`{}`", crate::camel_case::to_camel_case(name)),
+        Suggestion::OptionName {
+            is_duration: true, ..
+        } => suggestion.to_javascript_text() + "Ms",
         _ => suggestion.to_javascript_text(),
     })
 }

@@ -20,6 +20,7 @@ use crate::{
         to_json_envelope, to_json_result,
     },
     camel_case::restore_declared_names,
+    hints::reject_guessed_options,
     settings,
     testbed::NativeTestbed,
 };
@@ -265,6 +266,10 @@ fn take_string_option(options: &mut CallArgs, name: &str) -> Result<Option<Strin
 /// Runs one call with its per-call options.
 async fn run_call(mut client: Client, name: &str, context: &CallContext) -> JsonResult {
     let mut arguments: Map<String, Value> = context.parse_arguments()?;
+    if matches!(client, Client::Palette(_)) {
+        reject_guessed_options(name, &arguments, context)?;
+    }
+
     let wants_progress = context.wanted.looks.is_some();
     if wants_progress {
         arguments.extend(settings::parse_wait_options(&context.options)?);

@@ -10,6 +10,7 @@ mod camel_case;
 mod client;
 pub mod command;
 pub mod driver;
+pub mod hints;
 pub mod lifecycle;
 pub mod objects;
 mod settings;

@@ -23,6 +23,19 @@ pub fn key_of(api: String, class: String, name: String, given: String) -> String
     to_json_envelope(key.and_then(|key| to_json_result(&key)))
 }
 
+/// Extracts the UID of a Palette project from its object. Returns a JSON envelope.
+#[napi]
+#[allow(
+    clippy::needless_pass_by_value,
+    reason = "napi passes strings by value"
+)]
+pub fn project_uid(project: String) -> String {
+    let uid = parse_json(&project).and_then(|project| {
+        definition::key_of_object::<palette_client::Project>("project", project)
+    });
+    to_json_envelope(uid.and_then(|uid| to_json_result(&uid)))
+}
+
 /// Returns the response type of each API call and the types of its fields, as JSON text.
 #[napi]
 #[allow(

@@ -4,16 +4,17 @@ import { snakeName } from './any-case.js';
 import { call, type CallOptions, type Hearing, open, stringify } from './call.js';
 import type { Connection } from './client.js';
 import { invalidInput } from './error.js';
+import { explainGuessedMethods } from './guessed-methods.js';
 import { remember } from './kinds.js';
-import { addErrors, Endless, type List, newList, type Page, Pages } from './list.js';
-import { keyOf } from './native.js';
+import { addErrors, type Ask, Endless, EventStream, type List, newList, type Page, Pages } from './list.js';
+import { advice, keyOf } from './native.js';
 import { optionsOf, plain } from './plain-data.js';
 import { Secret } from './secret.js';
 import type { WaitOptions } from './wait.js';
 
 export type { AnyCase } from './any-case.js';
 export type { CallOptions } from './call.js';
-export type { Endless, List, Pages } from './list.js';
+export type { Endless, EventStream, List, Pages } from './list.js';
 export type { Secret } from './secret.js';
 export type { WaitOptions } from './wait.js';
 
@@ -26,6 +27,10 @@ type Options = object | null | undefined;
 export abstract class Calls {
   readonly #connection: Connection;
   readonly #keys: object;
+
+  static {
+    explainGuessedMethods(Calls.prototype, (calls) => (#connection in calls && calls.#connection?.api === 'palette' ? calls.constructor.name : undefined));
+  }
 
   /** @internal `keys` identifies the object that a handle's methods act on. */
   constructor(connection: Connection, keys: object = {}) {
@@ -63,9 +68,21 @@ export abstract class Calls {
 
   /** @internal */
   _pages<T>(name: string, given: object, options: () => Options, settings?: CallOptions | null): Pages<T> {
-    return new Pages<T>(async (elements, page, stop) => {
-      return addErrors(elements, (await this.#send(name, given, options(), settings, { elements, page, stop })) as Page);
+    return new Pages<T>(this.#pageReader(name, given, options, settings));
+  }
+
+  /** @internal Streams the events of the cluster that this handle identifies. */
+  _events<T>(name: string, given: object, options: () => Options, settings?: CallOptions | null): EventStream<T> {
+    return new EventStream<T>(this.#pageReader(name, given, options, settings), async () => {
+      const state = await this._value<string | null>('ClusterHandle.state', {}, {}, settings);
+      return state === 'Deleting' || state === 'Deleted';
     });
+  }
+
+  #pageReader<T>(name: string, given: object, options: () => Options, settings?: CallOptions | null): Ask<T> {
+    return async (elements, page, stop) => {
+      return addErrors(elements, (await this.#send(name, given, options(), settings, { elements, page, stop })) as Page);
+    };
   }
 
   /** @internal */
@@ -83,7 +100,9 @@ export abstract class Calls {
     [given, settings] = apart(given, settings);
     const [missing] = Object.entries(given).find(([, value]) => value === undefined) ?? [];
     // An omitted list or flag would be sent as empty or false.
-    if (missing !== undefined) throw invalidInput(`\`${missing}\` is missing`);
+    if (missing !== undefined) {
+      throw invalidInput(`\`${missing}\` is missing`, (this.#connection.api === 'palette' && advice('missing', name, missing)) || undefined);
+    }
     const { native, api: logger, log } = this.#connection;
     const all = { ...optionsOf(options), ...given, ...this.#keys };
     const onAnswer = (answer: unknown): void => remember(logger, name, answer);

@@ -5,7 +5,7 @@ import { open, stringify } from './call.js';
 import { Calls, type Secret } from './calls.js';
 import { decided } from './decisive.js';
 import { invalidInput, PaletteMaasError } from './error.js';
-import { environment, NativeClient } from './native.js';
+import { environment, NativeClient, projectUid } from './native.js';
 import { optionsOf } from './plain-data.js';
 import type { ResponseLog } from './response.js';
 import type { Settings } from './settings.js';
@@ -122,6 +122,7 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
   if (!(isNamed && 'project' in given && given.project === null)) decided(given, 'project');
   const source = new Source(() => {
     const { clock = isNamed ? undefined : clockOfEnvironment(api), ...options } = given;
+    if (api === 'palette' && 'project' in options) options.project = projectKey(options.project);
     if (clock !== undefined && clock !== null && !(clock instanceof SimulatedClock)) {
       throw invalidInput('`clock` must be the clock of a testbed');
     }
@@ -135,6 +136,11 @@ export function connect(api: Connection['api'], ...all: unknown[]): Connection {
     if (isNamed || !mayBeSetLater(error)) throw error;
   }
   return new Connection(source, api);
+}
+
+/** @internal Returns the UID of a project object, and any other value as it is. */
+export function projectKey(project: unknown): unknown {
+  return typeof project === 'object' && project !== null && 'metadata' in project ? open(projectUid(stringify(project, true))) : project;
 }
 
 /**

@@ -204,7 +204,7 @@ export function startSetOperation(
 ): Operation<SetOutcome> {
   return new Operation(driver, name, 'SetOutcome', () => {
     const merged = Object.assign({}, ...options.map((it) => optionsOf(it))) as OperationLimits & Pick<GatewayApplyOptions, 'bootstrapKubeconfig'>;
-    checked(merged, SET_OPTIONS[name]);
+    checked(merged, SET_OPTIONS[name], name);
     const { signal, timeoutMs, bootstrapKubeconfig, ...own } = merged;
 
     // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.

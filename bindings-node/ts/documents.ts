@@ -14,6 +14,7 @@ import type {
   AddonProfile, ClusterDocument as ClusterFields, ClusterProfile, DocumentKind, GatewayDocument as GatewayFields, PackOverride,
   PoolsDocument as PoolsFields, Problem, ProfileDocument as ProfileFields, WorkerPoolDocument,
 } from './lifecycle-types.js';
+import { DESCRIPTIVE_FIELDS } from './lifecycle-types.js';
 import { documentText, lifecycle, readDocument, writeDocument } from './native.js';
 import type { OperationOptions } from './operation-options.js';
 import { plain } from './plain-data.js';
@@ -184,7 +185,7 @@ export interface GatewayDocument extends GatewayFields {
  * The desired state of a Palette private cloud gateway (PCG), usually read from `gateway.yaml`.
  *
  * The document contains no secrets, only the names of the environment variables or files that hold them. Pass it to
- * {@link Driver.check} or {@link Driver.installGateway}. {@link Driver.gatewayWizard} builds a document interactively.
+ * {@link Driver.check} or {@link Driver.apply}. {@link Driver.gatewayWizard} builds a document interactively.
  *
  * ```ts
  * import { Driver, GatewayDocument } from 'palette-maas/driver';
@@ -403,8 +404,14 @@ export function written(document: object): object {
 
 /** Rejects `undefined` values in a document. Otherwise, `{ workers: undefined }` would remove all worker pools. */
 function said(value: unknown, path: string): void {
-  if (value === undefined) {
+  if (value === undefined && !isDescriptive(path)) {
     throw invalidInput(`${path} is undefined in the document`, 'set it to a value, or to null for none');
   }
   if (typeof value === 'object' && value !== null) for (const [name, part] of Object.entries(value)) said(part, `${path}/${name}`);
+}
+
+/** Whether a path leads to a descriptive field, or to one label or annotation. Nested `tags` select machines. */
+function isDescriptive(path: string): boolean {
+  const name = /\/(labels|annotations)\/.+$/.exec(path)?.[1] ?? path.slice(path.lastIndexOf('/') + 1);
+  return DESCRIPTIVE_FIELDS.includes(name) && (name !== 'tags' || path === '/tags');
 }

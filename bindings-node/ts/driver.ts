@@ -15,10 +15,12 @@ import type {
   Preflight, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
+import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { environment, lifecycle, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions,
+  APPLY_LIMITS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, FORMER_APPROVALS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions,
+  rejectUnknown, splitLimits, type UpdateOptions,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
@@ -62,6 +64,7 @@ function withLimits(document: object, own: object, options?: OperationOptions, e
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (CLUSTER_LIMITS.includes(name) ? limits : others)[name] = value;
+  rejectUnknown(givenNames(others), [...APPROVALS, ...FORMER_APPROVALS, ...CLUSTER_LIMITS, ...(extra.length > 0 ? ['manifest', 'bootstrapKubeconfig'] : [])], 'apply');
   return { given: [written(document), withSnakeCase(others, APPROVALS), ...extra], options: limits, known: CLUSTER_LIMITS };
 }
 
@@ -69,9 +72,9 @@ function withLimits(document: object, own: object, options?: OperationOptions, e
 export interface DriverOptions {
   /**
    * The MAAS API key for the Palette gateway to use. Required only if the driver has to create the cloud account.
-   * Palette stores this key.
+   * Palette stores this key. `undefined` is rejected, because it usually indicates an unset variable.
    */
-  maasApiKey?: string | Secret;
+  maasApiKey?: string | Secret | undefined;
   /** The URL at which the Palette gateway reaches MAAS. Default: the MAAS client's URL. */
   maasEndpoint?: string;
   /**
@@ -167,6 +170,10 @@ export interface ForceDeleteOptions extends OperationOptions {
 export class Driver {
   readonly #native = new NativeDriver();
 
+  static {
+    explainGuessedMethods(Driver.prototype, () => 'Driver');
+  }
+
   /** Creates an instance whose servers and API keys come from the environment variables. Those of MAAS are optional. */
   static fromEnv(options?: DriverOptions): Driver {
     return new Driver(maasFromEnv(options?.withoutMaas), new PaletteClient(), options);
@@ -239,6 +246,7 @@ export class Driver {
   /**
    * Checks a cluster that must not exist yet. Prefer {@link Driver.check}, which also accepts an existing cluster.
    *
+   * @hidden
    * @deprecated Use `check()`.
    */
   async preflight(document: ClusterInput, options?: OperationOptions): Promise<Preflight> {
@@ -267,6 +275,7 @@ export class Driver {
   /**
    * Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster.
    *
+   * @hidden
    * @deprecated Use `preview()`.
    */
   async previewUpdate(document: ClusterInput, options?: OperationOptions): Promise<UpdatePreview> {
@@ -385,6 +394,7 @@ export class Driver {
   /**
    * Creates a cluster that must not exist yet, and waits for it. Prefer {@link Driver.apply}, which can also resume.
    *
+   * @hidden
    * @deprecated Use `apply()`.
    */
   create(document: ClusterInput, options?: OperationLimits): Operation<CreatedCluster> {
@@ -396,6 +406,7 @@ export class Driver {
    *
    * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
    *
+   * @hidden
    * @deprecated Use `apply()`.
    */
   update(document: ClusterInput, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
@@ -548,6 +559,7 @@ export class Driver {
   /**
    * Checks a gateway document. Prefer {@link Driver.check}, which does the same.
    *
+   * @hidden
    * @deprecated Use `check()`.
    */
   async preflightGateway(gateway: GatewayFields, options?: OperationOptions): Promise<Preflight> {
@@ -575,8 +587,9 @@ export class Driver {
   }
 
   /**
-   * @hidden The former name of `gatewayWizard`.
+   * The former name of `gatewayWizard`.
    *
+   * @hidden
    * @deprecated Use `gatewayWizard()`.
    */
   async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
@@ -602,6 +615,7 @@ export class Driver {
    * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind
    * create cluster` is enough.
    *
+   * @hidden
    * @deprecated Use `apply()`.
    */
   installGateway(gateway: GatewayFields, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {

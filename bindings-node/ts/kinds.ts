@@ -1,5 +1,7 @@
 /** Tracks the API type of each response object, because plain objects carry no type information. */
 
+import { inspect } from 'node:util';
+
 import { type ErrorInfo, toError } from './error.js';
 import { kinds as described, readProperty } from './native.js';
 
@@ -113,7 +115,13 @@ function see(value: unknown, record: RecordName, records: Kinds['records']): voi
   new Tagged(value, kind.kinds);
   // Keep a field that a newer server sends under this name.
   for (const [name, property] of kind.also) if (!(name in value)) Object.defineProperty(value, name, property);
+  if ('has_unpublished_changes' in value) Object.defineProperty(value, inspect.custom, { value: inspectProfile, configurable: true });
   for (const [name, inner] of kind.fields) see(fields[name], inner, records);
+}
+
+/** Prints a profile with its computed warning, which is otherwise not enumerable. */
+function inspectProfile(this: { has_unpublished_changes: boolean }): object {
+  return this.has_unpublished_changes ? Object.assign({ has_unpublished_changes: true }, this) : { ...this };
 }
 
 /** @internal Tags an object with its API types, if known, so that the native module can reject the wrong type. */

@@ -226,7 +226,12 @@ export function validate(desired: Desired): Finding[] {
   return inWordsToo('Finding', JSON.parse(validateJson(stringify(desired))) as Finding[]);
 }
 
-/** Validates a desired state as {@link validate} does, but takes and returns JSON text. */
+/**
+ * Validates a desired state as {@link validate} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `validate()`.
+ */
 export function validateJson(desired: string): string {
   return run('validate', [desired]);
 }
@@ -240,7 +245,12 @@ export function planNetwork(input: NetworkInput): NetworkPlan {
   return inWordsToo('NetworkPlan', JSON.parse(planNetworkJson(stringify(input))) as NetworkPlan);
 }
 
-/** Calculates the IP addresses needed as {@link planNetwork} does, but takes and returns JSON text. */
+/**
+ * Calculates the IP addresses needed as {@link planNetwork} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `planNetwork()`.
+ */
 export function planNetworkJson(input: string): string {
   return run('plan_network', [input]);
 }
@@ -255,7 +265,12 @@ export function admit(request: Request, world: World): Admission {
   return inWordsToo('Admission', JSON.parse(admitJson(stringify(request), stringify(world))) as Admission);
 }
 
-/** Checks whether a request is allowed as {@link admit} does, but takes and returns JSON text. */
+/**
+ * Checks whether a request is allowed as {@link admit} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `admit()`.
+ */
 export function admitJson(request: string, world: string): string {
   return run('admit', [request, world]);
 }
@@ -268,7 +283,12 @@ export function decide(world: World): Decision {
   return JSON.parse(decideJson(stringify(world))) as Decision;
 }
 
-/** Returns a cluster's next actions as {@link decide} does, but takes and returns JSON text. */
+/**
+ * Returns a cluster's next actions as {@link decide} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `decide()`.
+ */
 export function decideJson(world: string): string {
   return run('decide', [world]);
 }
@@ -282,7 +302,12 @@ export function preview(world: World, request: Request | null = null, options: A
   return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(withSnakeCase(options)))) as Plan);
 }
 
-/** Returns the plan for a request as {@link preview} does, but takes and returns JSON text. */
+/**
+ * Returns the plan for a request as {@link preview} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `preview()`.
+ */
 export function previewJson(world: string, request = 'null', options = '{}'): string {
   return run('preview', [world, request, options]);
 }
@@ -296,7 +321,12 @@ export function rebuilds(before: ClusterDocument, after: ClusterDocument): Rebui
   return JSON.parse(rebuildsJson(stringify(before), stringify(after))) as Rebuild[];
 }
 
-/** Reports whether a change replaces nodes as {@link rebuilds} does, but takes and returns JSON text. */
+/**
+ * Reports whether a change replaces nodes as {@link rebuilds} does, but takes and returns JSON text.
+ *
+ * @hidden
+ * @deprecated Use `rebuilds()`.
+ */
 export function rebuildsJson(before: string, after: string): string {
   return run('rebuilds', [before, after]);
 }

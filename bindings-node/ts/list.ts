@@ -26,7 +26,7 @@ export class List<T> extends Array<T> {
 /**
  * The fields that are printed for large objects in a list. Printing all 80 fields of each machine would be unreadable.
  */
-const TELLING = ['hostname', 'name', 'system_id', 'status', 'power_state'];
+const TELLING = ['hostname', 'name', 'system_id', 'status', 'power_state', 'size', 'version'];
 
 class Shown {
   constructor(readonly element: unknown) {}
@@ -65,7 +65,7 @@ export type Ask<T> = (to: List<T>, token: string | undefined, stop: AbortSignal)
  * const all = await client.clusters.list();
  * ```
  */
-export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
+export class Pages<T, Result extends List<T> = List<T>> extends Awaitable<Result> implements AsyncIterable<T> {
   readonly #ask: Ask<T>;
 
   /** @internal */
@@ -130,13 +130,13 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
   }
 
   /** @internal */
-  async _begin(): Promise<List<T>> {
+  async _begin(): Promise<Result> {
     const all = newList<T>();
     for await (const page of this.pages()) {
       for (const element of page) all.push(element);
       all.unreadable.push(...page.unreadable);
     }
-    return all;
+    return all as Result;
   }
 }
 
@@ -178,6 +178,32 @@ export class Endless<T> implements AsyncIterable<T> {
   /** @internal */
   [inspect.custom](): string {
     return 'Endless { read it with `for await` }';
+  }
+}
+
+/**
+ * The events of a cluster, until it is deleted. Read them with `for await`.
+ *
+ * Awaiting gives an {@link Endless} stream, so an async function can return it. Only if the cluster is already being
+ * deleted does awaiting give a list instead, once the cluster is gone.
+ */
+export class EventStream<T> extends Pages<T, Endless<T> & List<T>> {
+  readonly #isEnding: () => Promise<boolean>;
+
+  /** @internal */
+  constructor(ask: Ask<T>, isEnding: () => Promise<boolean>) {
+    super(ask);
+    this.#isEnding = isEnding;
+  }
+
+  /** @internal */
+  override [inspect.custom](): string {
+    return 'EventStream { read it with `for await` }';
+  }
+
+  /** @internal */
+  override async _begin(): Promise<Endless<T> & List<T>> {
+    return (await this.#isEnding()) ? super._begin() : (new Endless<T>(this) as Endless<T> & List<T>);
   }
 }
 

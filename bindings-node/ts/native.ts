@@ -62,6 +62,8 @@ interface Native {
   NativeOperation: new () => NativeOperation;
   inWords(kind: string, value: string): string;
   keyOf(api: string, definition: string, name: string, given: string): string;
+  projectUid(project: string): string;
+  advice(kind: 'method' | 'option' | 'missing', owner: string, name: string): string | null;
   kinds(api: string): string;
   readProperty(model: string, name: string, object: string): string;
   documentText(bytes: Uint8Array, file: string): string;
@@ -100,7 +102,7 @@ function load(): Native {
 }
 
 /** @internal */
-export const { CallHandle, NativeClient, NativeDriver, NativeOperation, NativeTestbed, inWords, keyOf, kinds, lifecycle,
+export const { CallHandle, NativeClient, NativeDriver, NativeOperation, NativeTestbed, advice, inWords, keyOf, kinds, lifecycle, projectUid,
   lifecycleAsync, clusterApi, documentText, readDocument, readProperty, writeDocument, runCommand } = load();
 
 /**

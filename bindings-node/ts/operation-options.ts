@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import type { CallOptions } from './call.js';
 import { invalidInput } from './error.js';
 import type { SavedPlan } from './lifecycle-types.js';
-import { optionsOf } from './plain-data.js';
+import { advice } from './native.js';
+import { ANY, optionsOf } from './plain-data.js';
 
 /** Options for cancelling a driver call or operation. */
 export type OperationOptions = Pick<CallOptions, 'signal'> & {
@@ -70,15 +71,15 @@ export interface ApplyOptions extends UpdateOptions {
 /** Options for {@link Driver.apply} with a gateway document. */
 export interface GatewayApplyOptions extends ApplyOptions {
   /**
-   * Path for the manifest that registers a new gateway, as in {@link Driver.installGateway}. Default:
-   * `gateway-manifest.yaml`.
+   * Path for the manifest that registers a new gateway. The file contains secrets. On the `apply_manifest` event, apply it
+   * to a small cluster that can reach Palette and MAAS. Default: `gateway-manifest.yaml`.
    */
   manifest?: string | undefined;
   /** Kubeconfig of the temporary cluster to apply that manifest to, instead of writing it. Overrides the driver's option. */
   bootstrapKubeconfig?: string | undefined;
 }
 
-/** Options for {@link Driver.update}. */
+/** Options for changing a running cluster. */
 export interface UpdateOptions extends ApplyLimits {
   /** Fail after three successive failed attempts to add a node. */
   failFast?: boolean | undefined;
@@ -105,6 +106,8 @@ export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
 
 /** @internal The options of `apply` and `update` that the native module reads in snake case. */
 export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
+/** @internal The former names of those options. */
+export const FORMER_APPROVALS = ['approve_repave', 'wait_for_approval', 'ignore_blockers', 'despite_blockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 /** @internal The limits of `apply` and `update` for a cluster. */
@@ -126,13 +129,25 @@ export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undef
 }
 
 /** @internal */
-export function checked(options: OperationLimits | null | undefined, known = ['signal', 'timeoutMs']): OperationOptions {
+export function checked(options: OperationLimits | null | undefined, known = ['signal', 'timeoutMs'], operation = ''): OperationOptions {
   const given = optionsOf(options);
-  const other = Object.keys(given).find((name) => !known.includes(name));
-  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed' && !name.includes('_')).join('`, `')}\``);
+  rejectUnknown(Object.keys(given), known, operation);
   const { signal } = given;
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
   return signal ? { signal } : {};
+}
+
+/** @internal Fails for the first name that is not `known`. The hint omits former names, which are in snake case. */
+export function rejectUnknown(names: string[], known: string[], operation: string): void {
+  const other = names.find((name) => !known.includes(name));
+  if (other === undefined) return;
+  const current = known.filter((name) => name !== 'agreed' && !name.includes('_'));
+  throw invalidInput(`unknown option \`${other}\``, advice('option', operation, other) ?? `valid options are \`${current.join('`, `')}\``);
+}
+
+/** @internal Returns the names of the options that have a value. */
+export function givenNames(options: object): string[] {
+  return Object.entries(options).filter(([, value]) => value !== undefined && value !== ANY).map(([name]) => name);
 }
 
 /** @internal Moves `signal` and `timeoutMs` from a call's own options to its limits, because both places accept them. */

@@ -68,8 +68,7 @@ process.on('exit', () => {
  *
  * Aborting the signal or calling {@link Operation.stop} stops the operation. So does leaving the loop, unless other code
  * already awaits or reads it. Nothing is rolled back, and the error or a warning lists the resources left behind. After
- * a failure, they are in the error's `details.created`. To resume, repeat the call; to resume `create()`, call
- * `update()`.
+ * a failure, they are in the error's `details.created`. To resume, repeat the call.
  *
  * ```ts
  * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
@@ -253,7 +252,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       const { given, options, known, hooks = {} } = wanted();
       this.#hooks = hooks;
       const limits = optionsOf(options);
-      const { signal: its } = checked(limits, known);
+      const { signal: its } = checked(limits, known, this.#name);
       if (its) signals.push(its);
       const signal = AbortSignal.any(signals);
       checkMayRun(driver, this.#name);

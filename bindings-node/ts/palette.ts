@@ -4,9 +4,10 @@ import type { Secret } from './calls.js';
 import './external.js';
 
 import type { CallOptions } from './call.js';
-import { type ClientOptions as AnyClientOptions, connect, Connection } from './client.js';
+import { type ClientOptions as AnyClientOptions, connect, Connection, projectKey } from './client.js';
 import { invalidInput } from './error.js';
 import { ClientCalls } from './palette/client.js';
+import type { Project } from './palette/project.js';
 import type { Fields } from './response.js';
 
 export type { Fields } from './response.js';
@@ -18,8 +19,8 @@ export * from './palette/index.js';
  * If you omit `url` and `apiKey`, both are read from the environment. If you pass only `url`, call `logIn` first.
  */
 export interface ClientOptions extends AnyClientOptions {
-  /** The name or UID of the project that calls apply to. Without it, calls apply to the tenant. */
-  project?: string;
+  /** The project that calls apply to, or its name or UID. Without it, calls apply to the tenant. */
+  project?: string | Pick<Project, 'metadata'>;
 }
 
 /** The query and body of a raw request sent with {@link Client.call}. */
@@ -63,8 +64,9 @@ export class Client extends ClientCalls {
     super(connect('palette', ...given));
   }
 
-  /** Returns a client scoped to a project, given by name or UID. A name is resolved on the first call. */
-  project(nameOrUid: string): this {
+  /** Returns a client scoped to a project, given by name, UID or object. A name is resolved on the first call. */
+  project(project: string | Pick<Project, 'metadata'>): this {
+    const nameOrUid = projectKey(project);
     if (typeof nameOrUid !== 'string' || nameOrUid === '') throw invalidInput('`project` must be a project name or UID');
     return this.#scoped(nameOrUid);
   }

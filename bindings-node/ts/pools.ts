@@ -12,12 +12,13 @@ import type {
   AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsDocument as PoolsFields, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview,
   ServicedPools, ServicePreview, SetCheck, SetOutcome, SetPreview,
 } from './lifecycle-types.js';
+import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { NativeDriver } from './native.js';
 import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
-import { type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
+import { repairOf, type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
 import { inWordsToo } from './words.js';
 
 export type {
@@ -121,6 +122,10 @@ export interface PoolDriverOptions {
 export class PoolDriver {
   readonly #native = new NativeDriver();
   readonly #hooks: Hooks = {};
+
+  static {
+    explainGuessedMethods(PoolDriver.prototype, () => 'Driver');
+  }
 
   /** Creates an instance whose servers and API keys come from the environment variables. */
   static fromEnv(options?: PoolDriverOptions): PoolDriver {
@@ -248,6 +253,7 @@ export class PoolDriver {
   /**
    * The former name of {@link PoolDriver.reconcile}.
    *
+   * @hidden
    * @deprecated Use `reconcile()`.
    */
   watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
@@ -320,7 +326,7 @@ export class PoolDriver {
   repair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedMachines> {
     return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
       const [own, limits] = splitLimits(what, options);
-      return { given: [written(document), optionsOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
+      return { given: [written(document), repairOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
     });
   }
 
@@ -332,7 +338,7 @@ export class PoolDriver {
   async previewRepair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
       const [own, limits] = splitLimits(what, options);
-      return { given: [written(document), optionsOf(own)], options: limits, known: LIMITS, hooks: this.#hooks };
+      return { given: [written(document), repairOf(own)], options: limits, known: LIMITS, hooks: this.#hooks };
     });
   }
 

@@ -24,7 +24,7 @@ export class Secret<T = string> {
 
   /** @internal */
   [inspect.custom](): string {
-    return '***';
+    return 'Secret { ***; read it with `expose()` }';
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { invalidInput } from './error.js';
 import type { MachineSet, ObservedNode, Repair } from './lifecycle-types.js';
+import { givenNames, rejectUnknown } from './operation-options.js';
 import { optionsOf } from './plain-data.js';
 
 /** Options for a rolling restart or rolling hardware tests. */
@@ -30,8 +31,14 @@ export interface ServiceOptions {
   allowPowerCut?: boolean | undefined;
 }
 
+const SERVICE_OPTIONS = [
+  'tests', 'parameters', 'pools', 'machines', 'maxParallel', 'betweenMs', 'olderThanMs', 'allowPowerCut',
+  'max_parallel', 'between_s', 'older_than_s', 'allow_power_cut',
+];
+
 /** Converts service options to the format of the native module. */
 export function serviceOf(what: ServiceOptions): object {
+  rejectUnknown(givenNames(optionsOf(what)), SERVICE_OPTIONS, 'service');
   const { maxParallel = 1, betweenMs = 0, olderThanMs, allowPowerCut = false, ...others } = optionsOf(what);
   const older = olderThanMs === undefined ? {} : { older_than_s: Math.floor(olderThanMs / 1000) };
   return { ...others, max_parallel: maxParallel, between_s: Math.floor(betweenMs / 1000), ...older, allow_power_cut: allowPowerCut };
@@ -43,6 +50,12 @@ export interface RepairOptions {
   machines?: string[] | undefined;
   /** Keep monitoring and repairing until the operation is stopped. */
   watch?: boolean | undefined;
+}
+
+/** @internal Checks the options for repairing the machines of pools. */
+export function repairOf(what: RepairOptions): object {
+  rejectUnknown(givenNames(optionsOf(what)), ['machines', 'watch', 'allowed'], 'repair');
+  return optionsOf(what);
 }
 
 /** Options for repairing the workers of a running cluster. */
@@ -57,6 +70,7 @@ export interface ClusterRepairOptions extends RepairOptions, Pick<ClusterService
 /** Splits cluster repair options into the native module's options and the hooks. */
 export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: ObservedNode) => unknown> } {
   const { machines, watch, allowed, ...others } = optionsOf(what);
+  rejectUnknown(givenNames(others).filter((name) => !SERVICE_OPTIONS.includes(name)), ['machines', 'watch', 'allowed', 'beforeService', 'afterService', 'shutDown'], 'repair');
   const { hooks } = clusterServiceOf(others);
   return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false }, hooks };
 }

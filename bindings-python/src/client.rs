@@ -14,7 +14,9 @@ use pyo3::{
 use sdk_transport::unstable::{PerProcess, read_only};
 use sdk_transport::{
     ChangeLog, Error, ErrorKind, Page, Pager, Settings,
-    definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, key_of},
+    definition::{
+        Answer, Api, CallArgs, Type, find, interrupted, invoke, key_of, key_of_object, method_hints,
+    },
     input::Quoting,
 };
 use serde::Deserialize;
@@ -28,9 +30,9 @@ use crate::{
         python_to_json, type_name,
     },
     error::to_py_err,
+    hints::blocking_name,
     list::new_list,
-    method_hints,
-    model::JsonSlice,
+    model::{JsonSlice, Model},
     pages::Pages,
     response::{Response, ResponseLog},
     secret::Secret,
@@ -364,9 +366,7 @@ impl Client {
         let server = server
             .map(|(url, key)| extract_url_and_key(&url, &key))
             .transpose()?;
-        let project = project
-            .map(|name| extract_string("project", name))
-            .transpose()?;
+        let project = project.map(extract_project).transpose()?;
         let is_from_environment = server.is_none();
         let (settings, clock) = self::parse_settings(settings, clock, is_from_environment)?;
 
@@ -481,6 +481,7 @@ impl Client {
 
     /// Suggests the correct call if a related class, rather than this class, has the method.
     fn elsewhere(&self, class: &str, function: &str) -> Option<String> {
+        let class = blocking_name(class);
         if self.is_maas {
             method_hints::suggest_for_class::<maas_client::Client>(class, function)
         } else {
@@ -610,9 +611,7 @@ impl Client {
 
     /// Returns a Palette client scoped to a project, or to the tenant if no project is given.
     fn scoped(&self, project: Option<&Bound<'_, PyAny>>) -> PyResult<Self> {
-        let project = project
-            .map(|name| extract_string("project", name))
-            .transpose()?;
+        let project = project.map(extract_project).transpose()?;
         let server = match (self.api_client()?, project) {
             (ApiClient::Palette(client), Some(project)) => {
                 ApiClient::Palette(client.project(project))
@@ -629,6 +628,17 @@ impl Client {
         self.closed.signal.get().send_replace(true);
         self.lock_server().take();
     }
+}
+
+/// Extracts a project's name or UID, which may be given as the project itself.
+fn extract_project(project: &Bound<'_, PyAny>) -> PyResult<String> {
+    if !project.is_instance_of::<Model>() {
+        return extract_string("project", project);
+    }
+    let uid =
+        key_of_object::<palette_client::Project>("project", argument_to_json(project, "project")?);
+    let uid = uid.map_err(|error| to_py_err(&error))?;
+    Ok(uid.as_str().unwrap_or_default().to_owned())
 }
 
 /// The query and body of a raw Palette request.

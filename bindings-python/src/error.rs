@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use pyo3::{exceptions::PyOSError, prelude::*};
-use sdk_transport::{Error, ErrorKind, definition::find, input};
+use sdk_transport::{Error, ErrorKind};
 
 /// Returns the exception class for an error kind, from `palette_maas/errors.py`.
 fn exception_class(py: Python<'_>, kind: ErrorKind) -> PyResult<Bound<'_, PyAny>> {
@@ -49,23 +49,4 @@ pub(crate) fn to_py_err(error: &Error) -> PyErr {
         Ok(exception) => PyErr::from_value(exception),
         Err(error) => error,
     })
-}
-
-/// Raises an error for an unknown argument of a method, such as `Machines.allocate`.
-///
-/// The error suggests the closest valid name. It also recognizes the parameter names of the MAAS and Palette APIs.
-#[pyfunction]
-#[pyo3(signature = (name, known, method=""))]
-pub(crate) fn unknown(name: &str, known: &Bound<'_, PyAny>, method: &str) -> PyResult<()> {
-    let known: Vec<String> = known.extract()?;
-    let known: Vec<&str> = known.iter().map(String::as_str).collect();
-    let method = method.strip_prefix("Async").unwrap_or(method);
-    let maas = find::<maas_client::Client>(method).map(|(_, call)| call.definition.fields());
-    let palette = find::<palette_client::Client>(method).map(|(_, call)| call.definition.fields());
-    let fields = maas
-        .into_iter()
-        .flatten()
-        .chain(palette.into_iter().flatten());
-    let others: Vec<_> = fields.map(|field| (field.wire, field.name)).collect();
-    Err(to_py_err(&input::unknown_among(name, &known, &others)))
 }

@@ -6,7 +6,7 @@
 //! - [`model`], [`places`], [`list`], [`secret`]: expose responses as Python objects.
 //! - [`data`], [`expansion`]: convert plain values between Python and Rust.
 //! - [`call`], [`runtime`]: handle blocking and asyncio calls, cancellation and forks.
-//! - [`error`], [`method_hints`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
+//! - [`error`], [`hints`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
 //! - [`lifecycle`], [`driver`], [`testbed`]: bind the engine, the driver and the simulator.
 
 mod call;
@@ -15,10 +15,10 @@ mod data;
 mod driver;
 mod error;
 mod expansion;
+mod hints;
 mod lifecycle;
 mod list;
 mod logging;
-mod method_hints;
 mod model;
 mod operation;
 mod pages;
@@ -69,7 +69,10 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_function(wrap_pyfunction!(driver::write_document, module)?)?;
     module.add_function(wrap_pyfunction!(driver::cluster_api, module)?)?;
     module.add_function(wrap_pyfunction!(driver::in_words, module)?)?;
-    module.add_function(wrap_pyfunction!(error::unknown, module)?)?;
+    module.add_function(wrap_pyfunction!(hints::unknown, module)?)?;
+    module.add_function(wrap_pyfunction!(hints::advice_for_method, module)?)?;
+    module.add_function(wrap_pyfunction!(hints::replacement_hint, module)?)?;
+    module.add_function(wrap_pyfunction!(hints::suggest_by_spelling, module)?)?;
     module.add_function(wrap_pyfunction!(model::node_pool_options, module)?)?;
 
     let end_visits = wrap_pyfunction!(runtime::end_visits, module)?;

@@ -18,6 +18,7 @@ use pyo3::{
     sync::PyOnceLock,
     types::{PyDict, PyList, PyModule, PyString, PyTuple, PyType},
 };
+use sdk_transport::definition::method_hints::suggest_for_model;
 use sdk_transport::{
     Error,
     definition::{Api, CallArgs, Field, KIND, Record, Type, normal, part, put},
@@ -31,7 +32,6 @@ use serde_json::{Map, Value, value::RawValue};
 use crate::{
     data::{python_to_json, to_datetime, to_python},
     error::to_py_err,
-    method_hints,
     places::FieldRanges,
     plain_data::parse_plain_data,
 };
@@ -380,14 +380,17 @@ impl Model {
             .transpose()
     }
 
-    /// Returns the syntax for calling the named method on this object's handle.
-    fn _elsewhere(&self, function: &str) -> Option<String> {
+    /// Returns what to use instead of an attribute that the model lacks, such as a method of its handle.
+    fn _advice(&self, name: &str) -> Option<String> {
         let record = (self.record)();
-        if record.module.starts_with("maas") {
-            method_hints::suggest_for_model::<maas_client::Client>(record, function)
+        let call = if record.module.starts_with("maas") {
+            suggest_for_model::<maas_client::Client>(record, name)
+        } else if let Some(advice) = palette_client::guesses::for_attribute(record, name) {
+            return Some(advice.to_string());
         } else {
-            method_hints::suggest_for_model::<palette_client::Client>(record, function)
-        }
+            suggest_for_model::<palette_client::Client>(record, name)
+        };
+        Some(format!("use {}", call?))
     }
 
     /// The names of the fields that may grant access.

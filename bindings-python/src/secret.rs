@@ -24,7 +24,7 @@ impl Secret {
     }
 
     fn __repr__(&self) -> &'static str {
-        "Secret(***)"
+        "Secret(***; read it with expose())"
     }
 
     fn __str__(&self) -> &'static str {

@@ -10,10 +10,11 @@ pub(crate) const NOT_VERIFIED: &str = "W_NOT_VERIFIED";
 pub(crate) const RELEASE_UNVERIFIED: &str = "W_RELEASE_UNVERIFIED";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
 pub(crate) const UNFINISHED_UPGRADE: &str = "W_UNFINISHED_UPGRADE";
+pub(crate) const UNPUBLISHED_CHANGES: &str = "W_UNPUBLISHED_CHANGES";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 9] = [
+pub const WARNING_CODES: [&str; 10] = [
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,
     CONCURRENT_CHANGE,
@@ -23,4 +24,5 @@ pub const WARNING_CODES: [&str; 9] = [
     RELEASE_UNVERIFIED,
     SINGLE_ROUTE,
     UNFINISHED_UPGRADE,
+    UNPUBLISHED_CHANGES,
 ];

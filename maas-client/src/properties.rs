@@ -2,11 +2,11 @@
 
 use sdk_transport::definition::{Described, Property, Record};
 
-use crate::{BlockDevice, BootResource, Machine, Partition, User};
+use crate::{BlockDevice, BootResource, Diagnosis, Machine, Partition, User};
 
 /// Returns the properties of all models.
 pub fn all() -> impl Iterator<Item = &'static Property> {
-    PROPERTIES.iter().chain([&IDENTITY])
+    PROPERTIES.iter().chain([&IDENTITY, &CAUSE])
 }
 
 /// Finds a property of a model.
@@ -29,6 +29,14 @@ static IDENTITY: Property = Property::new(
         let identity = serde_json::from_str::<BlockDevice>(json)?.identity();
         serde_json::to_string(&identity.map(|identity| identity.to_string()))
     },
+);
+
+static CAUSE: Property = Property::new(
+    "Diagnosis",
+    "cause",
+    "One line with the reason and the failed scripts' last output, or else the most recent events.",
+    <String as Described>::TYPE,
+    |json| serde_json::to_string(&serde_json::from_str::<Diagnosis>(json)?.to_string()),
 );
 
 sdk_transport::properties! {

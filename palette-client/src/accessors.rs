@@ -105,6 +105,11 @@ impl ClusterOverview {
 }
 
 impl ClusterProfile {
+    /// Returns whether the draft differs from the published content, which is all that clusters get.
+    pub fn has_unpublished_changes(&self) -> bool {
+        has_unpublished_changes(&self.spec)
+    }
+
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -122,6 +127,11 @@ impl ClusterProfile {
 }
 
 impl ClusterProfileSummary {
+    /// Returns whether the draft has other packs or versions than the published content. A summary has no values.
+    pub fn has_unpublished_changes(&self) -> bool {
+        has_unpublished_changes(&self.spec)
+    }
+
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -307,6 +317,32 @@ fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {
     templates
         .find(|template| !template.packs.is_empty())
         .map_or(&[], |template| &template.packs)
+}
+
+/// Palette may return an empty draft, or one that equals the published content.
+fn has_unpublished_changes(spec: &ClusterProfileSpec) -> bool {
+    let draft = spec.draft.as_ref().map_or(&[][..], |draft| &draft.packs);
+    let published = spec
+        .published
+        .as_ref()
+        .map_or(&[][..], |published| &published.packs);
+    let is_same = |(draft, published): (&Pack, &Pack)| {
+        let manifests =
+            |pack: &Pack| Vec::from_iter(pack.manifests.iter().map(|it| it.name.clone()));
+        draft.name == published.name
+            && draft.has_version_of(published)
+            && has_same_values(&draft.values, &published.values)
+            && manifests(draft) == manifests(published)
+    };
+    !draft.is_empty()
+        && (draft.len() != published.len() || !draft.iter().zip(published).all(is_same))
+}
+
+/// Palette masks passwords only in published values.
+fn has_same_values(draft: &str, published: &str) -> bool {
+    let mut pairs = draft.lines().zip(published.lines());
+    draft.lines().count() == published.lines().count()
+        && pairs.all(|(draft, published)| draft == published || crate::has_masked_value(published))
 }
 
 /// A pack has only a tag, such as `1.33.x`, until Palette has resolved it.

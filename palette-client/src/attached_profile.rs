@@ -114,7 +114,7 @@ pub struct ClusterDefinitionOptions {
 }
 
 /// A cluster profile with custom pack values. Mirrors `v1ClusterDefinitionProfileEntity`.
-#[options]
+#[options(reference = "uid")]
 pub struct DefinedProfileOptions {
     /// The packs whose values override the profile's.
     pub packs: Vec<PackOptions>,

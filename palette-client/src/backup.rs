@@ -306,7 +306,7 @@ impl ClusterHandle {
     )]
     pub async fn back_up(&self, options: &BackupPolicy) -> Result<String, Error>;
 
-    /// Waits until a requested backup has finished.
+    /// Waits until a requested backup has finished. This does not wait for scheduled backups.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
@@ -382,7 +382,7 @@ impl ClusterHandle {
     )]
     pub async fn restore(&self, options: &RestoreOptions) -> Result<String, Error>;
 
-    /// Waits until a restore to this cluster has finished.
+    /// Waits until a restore to this cluster has finished. This does not wait for the restored pods to become ready.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.

@@ -7,7 +7,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
-use crate::{Condition, Metadata, NodePool, NodePoolOptions, Reference};
+use crate::{Cluster, Condition, Metadata, NodePool, NodePoolOptions, Reference};
 
 /// The cloud configuration of a cluster, which holds its MAAS settings and node pools. Mirrors `v1MaasCloudConfig`.
 #[model(key = "metadata/uid")]
@@ -126,9 +126,10 @@ pub struct NodeImage {
     pub state: String,
 }
 
-/// Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-/// cluster's `spec.cloud_config_ref`.
-#[calls(cloud_config(#[of(CloudConfig)] uid), noun = "cloud_config")]
+/// Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+///
+/// Pass the cluster, its name or its UID, or the UID of the cloud configuration.
+#[calls(cloud_config(#[of(CloudConfig, Cluster)] uid), noun = "cloud_config")]
 impl CloudConfigHandle {
     /// Gets the cloud configuration.
     ///

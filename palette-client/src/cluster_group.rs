@@ -225,7 +225,7 @@ pub struct UpdateClusterGroup {
 }
 
 /// A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`.
-#[options]
+#[options(reference = "uid")]
 pub struct ClusterGroupHostOptions {
     /// The UID of the host cluster.
     #[of(Cluster)]

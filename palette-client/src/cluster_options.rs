@@ -47,7 +47,8 @@ pub struct ClusterOptions {
     #[of(CloudAccount)]
     #[wire("spec/cloudAccountUid")]
     pub cloud_account_uid: String,
-    /// The cluster profiles: one infrastructure profile and any add-on profiles.
+    /// The cluster profiles: one infrastructure profile and any add-on profiles. Give each as `name@version`, or with
+    /// its options.
     #[wire("spec/profiles")]
     pub profiles: Vec<ProfileOptions>,
     /// The node pools. One of them must be the control plane pool.

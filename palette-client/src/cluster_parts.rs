@@ -8,8 +8,8 @@ use sdk_transport::{
 };
 
 use crate::{
-    CloudConfigHandle, ClusterHandle, ClusterOverview, Machine, MachineFilter, NodePoolOptions,
-    labels_from_tags,
+    CloudConfigHandle, Cluster, ClusterHandle, ClusterOverview, Machine, MachineFilter,
+    NodePoolOptions, labels_from_tags,
 };
 
 /// The description, tags or labels to set on a cluster.
@@ -37,7 +37,7 @@ impl ClusterHandle {
         }
     }
 
-    /// Adds a node pool and returns its UID.
+    /// Adds a node pool and returns its UID. Returns before the nodes exist; wait with [`ClusterHandle::wait_nodes`].
     ///
     /// # Errors
     /// The same errors as [`ClusterHandle::get`] and [`CloudConfigHandle::create_node_pool`].
@@ -48,9 +48,9 @@ impl ClusterHandle {
             .await
     }
 
-    /// Scales a node pool to `size` nodes.
+    /// Scales a node pool to `size` nodes. Returns before the nodes change; wait with [`ClusterHandle::wait_nodes`].
     ///
-    /// Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+    /// A minimum and a maximum that both equal the old size follow it. The driver's `apply` also checks the capacity.
     ///
     /// # Errors
     /// [`NotFound`](ErrorKind::NotFound) if there is no such cluster or pool.
@@ -74,15 +74,10 @@ impl ClusterHandle {
             .await
     }
 
-    async fn find_cloud_config(&self) -> Result<CloudConfigHandle, Error> {
-        match self.get().await?.cloud_config_uid() {
-            Some(uid) => Ok(self.client.cloud_config(uid)),
-            None => Err(Error::new(
-                ErrorKind::StateConflict,
-                "Palette is still preparing the cluster",
-            )
-            .with_hint("retry in a minute")),
-        }
+    pub(crate) async fn find_cloud_config(&self) -> Result<CloudConfigHandle, Error> {
+        Ok(self
+            .client
+            .cloud_config(require_cloud_config_uid(&self.get().await?)?))
     }
 
     /// Lists the machines in all of the cluster's node pools. The list is empty while Palette is still preparing the
@@ -105,8 +100,8 @@ impl ClusterHandle {
         Ok(List::new(nodes, Vec::new()))
     }
 
-    /// Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
-    /// `apply`.
+    /// Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+    /// [`ClusterHandle::update_profiles`] or [`ClusterHandle::update_node_pool`].
     ///
     /// # Errors
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if both `labels` and `tags` are set.
@@ -130,23 +125,33 @@ impl ClusterHandle {
         self.update_metadata(&metadata).await
     }
 
-    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`].
-    ///
-    /// A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`]. This
+    /// does not wait for new or replaced nodes; use [`ClusterHandle::wait_nodes`] for those.
     ///
     /// # Errors
     /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
+    #[doc(hidden)]
     pub async fn wait_running(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
         self.wait_running_and_healthy(options).await
     }
 
-    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`].
-    ///
-    /// A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`]. This
+    /// does not wait for new or replaced nodes; use [`ClusterHandle::wait_nodes`] for those.
     ///
     /// # Errors
     /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
+    #[doc(hidden)]
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
         self.wait_running_and_healthy(options).await
     }
+}
+
+pub(crate) fn require_cloud_config_uid(cluster: &Cluster) -> Result<&str, Error> {
+    cluster.cloud_config_uid().ok_or_else(|| {
+        Error::new(
+            ErrorKind::StateConflict,
+            "Palette is still preparing the cluster",
+        )
+        .with_hint("retry in a minute")
+    })
 }

@@ -58,7 +58,7 @@ pub struct ClusterProfileSpec {
 }
 
 /// The version number and UID of one profile version. Mirrors `v1ClusterProfileVersion`.
-#[model]
+#[model(names(ClusterProfile))]
 pub struct ClusterProfileVersion {
     /// The UID of this version of the profile.
     pub uid: String,
@@ -67,7 +67,7 @@ pub struct ClusterProfileVersion {
 }
 
 /// The content of a cluster profile: its type and its packs. Mirrors `v1ClusterProfileTemplate`.
-#[model]
+#[model(names(ClusterProfile))]
 pub struct ClusterProfileTemplate {
     /// The UID of the profile.
     pub uid: String,
@@ -162,9 +162,9 @@ pub struct ClusterProfileFilter {
 }
 
 /// A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`.
-#[options(new = false)]
+#[options(new = false, reference = "uid")]
 pub struct ProfileOptions {
-    /// The UID of the profile.
+    /// The profile, its UID or `name@version`.
     #[of(ClusterProfile)]
     pub uid: String,
     /// The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
@@ -183,6 +183,25 @@ impl ProfileOptions {
     /// Creates options that attach a profile without overriding any values.
     pub fn new(uid: impl Into<String>) -> Self {
         Self::default().uid(uid)
+    }
+}
+
+/// Attaches the profile with this UID or `name@version`.
+impl From<&str> for ProfileOptions {
+    fn from(profile: &str) -> Self {
+        Self::new(profile)
+    }
+}
+
+impl From<&ClusterProfile> for ProfileOptions {
+    fn from(profile: &ClusterProfile) -> Self {
+        Self::new(profile)
+    }
+}
+
+impl From<&ClusterProfileSummary> for ProfileOptions {
+    fn from(profile: &ClusterProfileSummary) -> Self {
+        Self::new(profile)
     }
 }
 

@@ -246,7 +246,7 @@ pub struct ClusterTemplateOptions {
 }
 
 /// A reference to a policy to attach to a cluster template. Mirrors `v1PolicyRef`.
-#[options]
+#[options(reference = "uid")]
 pub struct TemplatePolicyOptions {
     /// The kind of policy: `maintenance`.
     pub kind: Option<String>,
@@ -256,7 +256,7 @@ pub struct TemplatePolicyOptions {
 }
 
 /// A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`.
-#[options]
+#[options(reference = "uid")]
 pub struct TemplateProfileOptions {
     /// The UID of the cluster profile.
     #[of(ClusterProfile)]

@@ -11,9 +11,11 @@ use crate::{
 
 #[calls(noun = "cluster")]
 impl ClusterHandle {
-    /// Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
+    /// Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
+    /// cluster stays running while it is scaled or repaved; use [`ClusterHandle::wait_nodes`] for those.
     ///
-    /// Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
+    /// A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as progress,
+    /// because Palette retries failed steps indefinitely.
     /// The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
     /// [`ClusterHandle::approve_repave`].
     ///
@@ -33,7 +35,8 @@ impl ClusterHandle {
             .await
     }
 
-    /// Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
+    /// Waits until the cluster's state is `Deleted` or Palette no longer has the cluster. This does not wait for MAAS
+    /// to release and erase the cluster's machines.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.
@@ -82,7 +85,7 @@ impl ClusterHandle {
 }
 
 /// Returns why the cluster is not running, or `None` if it is.
-fn observe_not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
+pub(crate) fn observe_not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
     let Some((status, state)) = cluster
         .status
         .as_ref()

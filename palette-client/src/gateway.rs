@@ -391,8 +391,8 @@ impl GatewayHandle {
     #[post("/v1/overlords/maas/{uid}/cloudconfig", tenant, answer = "uid")]
     pub async fn create_config(&self, options: &GatewayConfigOptions) -> Result<String, Error>;
 
-    /// Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
-    /// nodes.
+    /// Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+    /// nodes, use [`GatewayHandle::resize`].
     ///
     /// To keep a value, read it with [`CloudConfigHandle::get`](crate::CloudConfigHandle::get), and pass it back with your edits.
     ///
@@ -506,6 +506,8 @@ impl GatewayHandle {
     }
 
     /// Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
+    /// This does not wait for the new nodes of a resize, because the gateway stays running; use
+    /// [`ClusterHandle::wait_nodes`](crate::ClusterHandle::wait_nodes) on the gateway's cluster for those.
     ///
     /// # Errors
     /// [`Timeout`](crate::ErrorKind::Timeout), with the last observed state, if the wait times out.

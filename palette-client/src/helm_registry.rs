@@ -251,7 +251,7 @@ impl HelmRegistries {
     #[get("/v1/registries/helm/{uid}/sync/status")]
     pub async fn sync_status(&self, #[of(HelmRegistry)] uid: &str) -> Result<RegistrySync, Error>;
 
-    /// Waits until the registry has finished synchronizing.
+    /// Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not begun.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.

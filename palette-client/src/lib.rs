@@ -53,7 +53,7 @@
 //! | To | Use |
 //! |---|---|
 //! | List, create, update, back up and delete clusters | [`clusters`](Clusters), [`cluster`](ClusterHandle) |
-//! | Scale node pools and list their nodes | [`cloud_config`](CloudConfigHandle), [`node_pool`](NodePoolHandle) |
+//! | Change node pools and list their nodes | [`cluster`](ClusterHandle::update_node_pool), [`cloud_config`](CloudConfigHandle), [`node_pool`](NodePoolHandle) |
 //! | Connect Palette to MAAS | [`gateways`](Gateways), [`gateway`](GatewayHandle), [`cloud_accounts`](CloudAccounts), [`cloud_account`](CloudAccountHandle), [`ip_pools`](IpPools) |
 //! | Choose what a cluster installs | [`cluster_profiles`](ClusterProfiles), [`cluster_profile`](ClusterProfileHandle), [`packs`](Packs), [`project_macros`](ProjectMacros), [`tenant_macros`](TenantMacros) |
 //! | Manage registries | [`registries`](Registries), [`pack_registries`](PackRegistries), [`helm_registries`](HelmRegistries), [`oci_registries`](OciRegistries), [`basic_oci_registries`](BasicOciRegistries), [`ecr_registries`](EcrRegistries) |
@@ -106,6 +106,9 @@ mod failure;
 mod feature;
 mod fips;
 mod gateway;
+mod gateway_pool;
+#[doc(hidden)]
+pub mod guesses;
 mod health;
 mod helm_registry;
 mod ip_pool;
@@ -121,6 +124,8 @@ mod metadata;
 mod names;
 mod namespace;
 mod node_pool;
+mod node_pool_update;
+mod node_wait;
 mod notification;
 mod oci_registry;
 mod option_names;
@@ -139,9 +144,13 @@ mod rbac;
 mod reading;
 mod registry;
 mod repave;
+#[doc(hidden)]
+pub mod replacing;
 mod request;
 mod resource_limit;
 mod role;
+#[doc(hidden)]
+pub mod rollout;
 mod scan;
 mod scan_report;
 mod search_results;
@@ -263,6 +272,8 @@ pub use gateway::{
     GatewaySpec, GatewayStatus, Gateways, PendingNotifications, SelfHostedGateway,
     SelfHostedGatewayOptions, UpdateGatewayAccount,
 };
+#[doc(hidden)]
+pub use gateway_pool::find_setting_that_would_be_lost;
 pub use health::{Health, HealthCondition};
 pub use helm_registry::{
     HelmChartOptions, HelmRegistries, HelmRegistry, HelmRegistryCheck, HelmRegistryOptions,
@@ -295,6 +306,7 @@ pub use node_pool::{
     NodePoolNetworkOptions, NodePoolOptions, NodePoolProperties, SkipKubernetesUpgrade, Taint,
     TaintEffect, TaintOptions, UpdateStrategy, UpdateStrategyType,
 };
+pub use node_pool_update::NodePoolUpdate;
 pub use notification::{
     Notification, NotificationAction, NotificationActionType, NotificationFilter,
     NotificationSearch, NotificationSource, NotificationType, Notifications,
@@ -478,6 +490,8 @@ pub const CALLS: &[&definition::Block<Client>] = &[
     ClusterHandle::KUBECONFIG_CALLS,
     ClusterHandle::LOG_CALLS,
     ClusterHandle::NAMESPACE_CALLS,
+    ClusterHandle::NODE_POOL_UPDATE_CALLS,
+    ClusterHandle::NODE_WAIT_CALLS,
     ClusterHandle::PARTS_CALLS,
     ClusterHandle::PROFILE_CALLS,
     ClusterHandle::RBAC_CALLS,
@@ -495,6 +509,7 @@ pub const CALLS: &[&definition::Block<Client>] = &[
     DataSinks::CALLS,
     EcrRegistries::CALLS,
     GatewayHandle::CALLS,
+    GatewayHandle::POOL_CALLS,
     Gateways::CALLS,
     HelmRegistries::CALLS,
     IpPools::CALLS,

@@ -213,8 +213,8 @@ impl NodePoolHandle {
     )]
     async fn maintain(&self, uid: &str, action: MaintenanceAction) -> Result<(), Error>;
 
-    /// Waits until a cordon or uncordon operation has finished. See [`NodePoolHandle::cordon_machine`] and
-    /// [`NodePoolHandle::uncordon_machine`].
+    /// Waits until a cordon or uncordon operation has finished. This does not wait for evicted pods to start on other
+    /// nodes. See [`NodePoolHandle::cordon_machine`] and [`NodePoolHandle::uncordon_machine`].
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.

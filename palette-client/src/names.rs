@@ -1,4 +1,4 @@
-//! Looks up clusters and profiles by name, and explains names that exist only in another scope.
+//! Looks up clusters, their cloud configurations and profiles by name, and explains names that exist only in another scope.
 
 use std::pin::Pin;
 
@@ -7,6 +7,7 @@ use sdk_transport::{
     definition::{NameResolver, Named, ambiguous},
 };
 
+use crate::cluster_parts::require_cloud_config_uid;
 use crate::{Client, ClusterFilter, ClusterProfileFilter, ClusterState, ClusterSummary};
 
 impl Client {
@@ -105,6 +106,30 @@ impl Client {
             }));
         }
         Ok(named)
+    }
+
+    /// Resolves the names of clusters to the UIDs of their cloud configurations.
+    pub(crate) async fn resolve_cloud_config_names(
+        &self,
+        names: &[String],
+    ) -> Result<Vec<Named>, Error> {
+        let mut named = self.resolve_cluster_names(names).await?;
+        for cluster in &mut named {
+            let handle = self.cluster(&cluster.exact);
+            cluster.key = require_cloud_config_uid(&handle.get().await?)?.into();
+        }
+        Ok(named)
+    }
+
+    /// Returns the UID of the cloud configuration, if `uid` is that of a cluster. Boxed because it makes a call.
+    pub(crate) fn find_cloud_config_of_cluster<'a>(
+        &'a self,
+        uid: &'a str,
+    ) -> Pin<Box<dyn Future<Output = Option<String>> + Send + 'a>> {
+        Box::pin(async move {
+            let cluster = self.cluster(uid).get().await.ok()?;
+            Some(cluster.cloud_config_uid()?.to_owned())
+        })
     }
 
     /// Resolves profile names to UIDs. A name is unique only with its version, as in `infra@1.0.0`.

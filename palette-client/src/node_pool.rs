@@ -10,7 +10,7 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value, json};
 
-use crate::{CloudConfig, CloudConfigHandle, IpRange, NameServers, Reference};
+use crate::{CloudConfig, CloudConfigHandle, Cluster, IpRange, NameServers, Reference};
 
 /// The rolling update strategy of a node pool. Mirrors `v1UpdateStrategy.type`.
 #[open_enum]
@@ -250,7 +250,7 @@ pub struct NodePoolOptions {
     /// The network settings, for nodes with static IP addresses.
     #[wire("cloudConfig/network")]
     pub network: Option<NodePoolNetworkOptions>,
-    /// The rolling update strategy. Default: Expand First.
+    /// The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand First.
     #[wire("poolConfig/updateStrategy/type")]
     pub update_strategy: Option<UpdateStrategyType>,
     /// Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
@@ -377,6 +377,18 @@ impl NodePoolOptions {
 }
 
 impl NodePool {
+    /// Returns the pool with another size. Bounds that equal the size mean no autoscaling, so they follow it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn resized(mut self, size: u32) -> Self {
+        if self.size > 0 && [self.min_size, self.max_size] == [Some(self.size); 2] {
+            self.min_size = Some(size);
+            self.max_size = Some(size);
+        }
+        self.size = size;
+        self
+    }
+
     /// Converts the pool to options that you can modify and send as an update.
     ///
     /// An update replaces the whole pool, so the options include every field, even those that this library does not
@@ -485,19 +497,28 @@ impl CloudConfigHandle {
     }
 }
 
-/// Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+impl NodePoolHandle {
+    pub(crate) fn cloud_config(&self) -> CloudConfigHandle {
+        CloudConfigHandle {
+            client: self.client.clone(),
+            uid: self.cloud_config_uid.clone(),
+        }
+    }
+}
+
+/// Operates on one node pool, identified by its cluster and its name.
 ///
+/// Pass the cluster, its name or its UID, or the UID of its cloud configuration.
 /// Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
 ///
 /// ```no_run
 /// # async fn example(palette: palette_client::Client) -> Result<(), palette_client::Error> {
-/// let cluster = palette.cluster("edge-lab").get().await?;
-/// let workers = palette.node_pool(cluster.cloud_config_uid().unwrap_or_default(), "workers");
+/// let workers = palette.node_pool("edge-lab", "workers");
 /// workers.resize(5).await?;
 /// # Ok(())
 /// # }
 /// ```
-#[calls(node_pool(#[of(CloudConfig)] cloud_config_uid, #[of(NodePool)] pool), noun = "node_pool")]
+#[calls(node_pool(#[of(CloudConfig, Cluster)] cloud_config_uid, #[of(NodePool)] pool), noun = "node_pool")]
 impl NodePoolHandle {
     /// Gets the node pool. It is read from the cloud configuration, because the API has no endpoint for a single pool.
     ///
@@ -505,11 +526,7 @@ impl NodePoolHandle {
     /// [`NotFound`](ErrorKind::NotFound) if the cluster has no such pool.
     pub async fn get(&self) -> Result<NodePool, Error> {
         let name = self.pool.resolve(&self.client).await?;
-        let config = CloudConfigHandle {
-            client: self.client.clone(),
-            uid: self.cloud_config_uid.clone(),
-        };
-        let mut pools = config.node_pools().await?;
+        let mut pools = self.cloud_config().node_pools().await?;
         match pools.iter().position(|pool| pool.name == *name) {
             Some(index) => Ok(pools.swap_remove(index)),
             None => {
@@ -526,8 +543,9 @@ impl NodePoolHandle {
         }
     }
 
-    /// Replaces the whole node pool. Fields that you omit are reset, so start from the values that
-    /// [`NodePoolHandle::get`] returns.
+    /// Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change only
+    /// some settings, use [`ClusterHandle::update_node_pool`](crate::ClusterHandle::update_node_pool). Otherwise, start
+    /// from the values that [`NodePoolHandle::get`] returns.
     ///
     /// To keep a value, read it with [`NodePoolHandle::get`], and pass it back with your edits.
     ///
@@ -545,12 +563,14 @@ impl NodePoolHandle {
     #[delete("/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}")]
     pub async fn delete(&self) -> Result<(), Error>;
 
-    /// Scales the node pool to `size` nodes without changing other settings.
+    /// Scales the node pool to `size` nodes without changing other settings. A minimum and a maximum that both equal
+    /// the old size follow it. Returns before the nodes change; wait with
+    /// [`ClusterHandle::wait_nodes`](crate::ClusterHandle::wait_nodes).
     ///
     /// # Errors
     /// The same errors as [`NodePoolHandle::get`] and [`NodePoolHandle::update`].
     pub async fn resize(&self, size: u32) -> Result<(), Error> {
         let pool = self.get().await?;
-        self.update(&pool.to_options().size(size)).await
+        self.update(&pool.resized(size).to_options()).await
     }
 }

@@ -232,7 +232,7 @@ impl BasicOciRegistries {
         #[of(BasicOciRegistry)] uid: &str,
     ) -> Result<RegistrySync, Error>;
 
-    /// Waits until the registry has finished synchronizing.
+    /// Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not begun.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.

@@ -96,6 +96,8 @@ sdk_transport::properties! {
     packs: Vec<Pack> = Cluster, ClusterSummary, ClusterOverview;
     /// The profile's packs.
     packs: Vec<Pack> = ClusterProfile, ClusterProfileSummary, AttachedProfile;
+    /// Whether the draft differs from the published content, which is all that clusters get. In a list, a change of only pack values does not show.
+    has_unpublished_changes: bool = ClusterProfile, ClusterProfileSummary;
     /// The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
     kubernetes_version: Option<String> =
         Cluster, ClusterSummary, ClusterOverview, ClusterProfile, ClusterProfileSummary, AttachedProfile;

@@ -102,7 +102,7 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/repave/status", called = "get")]
     pub async fn repave(&self) -> Result<Repave, Error>;
 
-    /// Approves the pending repave.
+    /// Approves the pending repave. Returns before any node is replaced; wait with [`ClusterHandle::wait_nodes`].
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
     ///

@@ -83,7 +83,7 @@ pub struct RoleOptions {
 }
 
 /// The roles of a user or a team in one project. Mirrors `v1UidRoleSummary`.
-#[model]
+#[model(names(crate::Project))]
 pub struct ProjectRoles {
     /// The roles that are inherited from teams.
     pub inherited_roles: Vec<Reference>,

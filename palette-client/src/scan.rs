@@ -188,7 +188,7 @@ impl ClusterHandle {
     )]
     pub async fn scan_reports(&self) -> Result<ScanReports, Error>;
 
-    /// Waits until the requested scans have finished and returns their reports.
+    /// Waits until the requested scans have finished and returns their reports. This does not wait for scheduled scans.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from Palette, if the operation fails.

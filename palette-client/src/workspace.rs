@@ -251,7 +251,7 @@ pub struct WorkspaceOptions {
 }
 
 /// A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`.
-#[options]
+#[options(reference = "uid")]
 pub struct WorkspaceClusterOptions {
     /// The UID of a cluster in the workspace.
     #[of(Cluster)]

@@ -3,7 +3,7 @@
 Each entry of RELEASE.txt is a paragraph that replaces a part of one line:
 
     PATH | REASON: DETAIL
-    @ text on the same line, if the old text occurs more than once
+    @ text on the same line, or else on the next line, if the old text occurs more than once
     - old text
     + new text, unless the old text is only removed
 """
@@ -30,7 +30,9 @@ class Difference:
     def apply(self, source: Path) -> None:
         file = source / self.path
         lines = file.read_text().splitlines(keepends=True)
-        found = [index for index, line in enumerate(lines) if self.near in line and self.old in line]
+        candidates = [index for index, line in enumerate(lines) if self.old in line]
+        found = [index for index in candidates if self.near in lines[index]]
+        found = found or [index for index in candidates if self.near in "".join(lines[index + 1 : index + 2])]
         if len(found) != 1 or lines[found[0]].count(self.old) != 1:
             raise SystemExit(f"{self.path}: expected exactly one occurrence of: {self.old}")
         lines[found[0]] = lines[found[0]].replace(self.old, self.new)

@@ -180,7 +180,8 @@ class WorkersTest(unittest.TestCase):
         assert (growth.returncode, "W_NODE_UNUSABLE" in errors) == (0, True), errors
 
     def test_hook_that_removes_a_startup_taint_lets_the_update_finish(self):
-        old = set(self.kubelets.boots)
+        # A released machine can return as a successor, so only its boot identifies an old node.
+        old = set(self.kubelets.boots.items())
         self.kubelets.taints = [{"key": "node.cilium.io/agent-not-ready", "effect": "NoSchedule"}]
         (self.cluster.folder / "pools.yaml").write_text(
             DOCUMENT.replace("jammy", "noble") + "    ready: {within_s: 1800}\n"
@@ -196,7 +197,7 @@ class WorkersTest(unittest.TestCase):
             called.unlink()
         _, errors = update.communicate(timeout=600)
         assert (update.returncode, "W_EARLY_HOOK" in errors) == (0, True), errors
-        assert not old & set(self.kubelets.boots)
+        assert not old & set(self.kubelets.boots.items())
 
     def test_failing_hook_keeps_one_node_drained_until_the_update_is_reverted(self):
         self.start_pods("deployments", 2)

@@ -22,9 +22,7 @@ FORMER_NAMES = {
     "agreed",
     "at_once",
     "despite_blockers",
-    "guide_gateway",
     "order_fault",
-    "software_bill",
 }
 
 
@@ -35,9 +33,15 @@ def show_members_of_private_bases(cls: pdoc.doc.Class) -> None:
             cls.own_members = [*cls.own_members, *cls.inherited_members.pop((module, base))]
 
 
+def is_superseded(name: str, member: pdoc.doc.Doc[Any]) -> bool:
+    # A native function has no attribute for its deprecation.
+    is_json_twin = member.modulename == "palette_maas.lifecycle" and name.endswith("_json")
+    return name in FORMER_NAMES or is_json_twin or hasattr(member.obj, "__deprecated__")
+
+
 def select_members(namespace: pdoc.doc.Namespace[Any]) -> None:
     for name, member in list(namespace.members.items()):
-        if name in FORMER_NAMES:
+        if is_superseded(name, member):
             del namespace.members[name]
         elif isinstance(member, pdoc.doc.Class):
             select_members(member)

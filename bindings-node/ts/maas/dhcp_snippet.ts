@@ -2,7 +2,7 @@
 
 import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { IpRange } from './ip_range.js';
-import type { Machine } from './machine.js';
+import type { AnyNode, Machine } from './machine.js';
 import type { Subnet } from './subnet.js';
 
 /** Optional settings for a new DHCP snippet. */
@@ -43,7 +43,7 @@ export interface DhcpSnippet {
   /** The subnet that the snippet applies to. */
   subnet: Subnet | null;
   /** The machine that the snippet applies to. */
-  node: Machine | null;
+  node: AnyNode | null;
   /** The IP range that the snippet applies to. MAAS 3.8 and older do not return it. */
   iprange: IpRange | null;
   /** The revisions of the DHCP snippet, newest first. */

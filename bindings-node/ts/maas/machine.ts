@@ -614,6 +614,11 @@ export interface Diagnosis {
   failed_scripts: FailedScript[];
   /** The machine's most recent events, newest first. */
   events: Event[];
+  /**
+   * One line with the reason and the failed scripts' last output, or else the most recent events. This property is
+   * not enumerable.
+   */
+  readonly cause: string;
 }
 
 /**
@@ -916,6 +921,12 @@ export interface Machine {
   readonly interfaces: Interface[];
   /** Alias of `blockdevice_set`. This property is not enumerable. */
   readonly block_devices: BlockDevice[];
+}
+
+/** A machine, a device or a controller. */
+export interface AnyNode extends Omit<Machine, 'pool'> {
+  /** The resource pool. Only a machine is always in one. */
+  pool: Machine['pool'] | null;
 }
 
 /** A change to a machine, as reported by a watch. */

@@ -1,7 +1,7 @@
 // Made by `make generate` from the definitions in maas-client.
 
 import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
-import type { Machine, MachineFilter } from './machine.js';
+import type { AnyNode, Machine, MachineFilter } from './machine.js';
 import type { Zone } from './zone.js';
 
 /** A service that runs on a controller. */
@@ -24,7 +24,7 @@ export class Nodes extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Machine>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<AnyNode>> {
     return this._list('Nodes.list', {}, definite(filter), call);
   }
 
@@ -33,7 +33,7 @@ export class Nodes extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such node.
    */
-  async get(system_id: string | Pick<Machine, 'system_id'>, call?: CallOptions): Promise<Machine> {
+  async get(system_id: string | Pick<Machine, 'system_id'>, call?: CallOptions): Promise<AnyNode> {
     return this._value('Nodes.get', { system_id }, {}, call);
   }
 

@@ -3,7 +3,7 @@
 import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { Controller } from './controller.js';
 import type { Device } from './device.js';
-import type { Machine } from './machine.js';
+import type { AnyNode, Machine } from './machine.js';
 
 /** Optional settings for a new tag. */
 export interface CreateTag {
@@ -159,7 +159,7 @@ export class Tags extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
-  async nodes(tag: string | Pick<Tag, 'name'>, call?: CallOptions): Promise<List<Machine>> {
+  async nodes(tag: string | Pick<Tag, 'name'>, call?: CallOptions): Promise<List<AnyNode>> {
     return this._list('Tags.nodes', { tag }, {}, call);
   }
 

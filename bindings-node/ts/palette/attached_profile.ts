@@ -2,7 +2,9 @@
 
 import type { Many } from '../calls.js';
 import type { ApplyAction } from './cluster.js';
-import type { ClusterProfile } from './cluster_profile.js';
+import type { ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion } from './cluster_profile.js';
+import type { TemplateProfile } from './cluster_template.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ManifestOptions, Pack, PackLayer, PackOptions, PackType } from './pack.js';
 import type { Registry } from './registry.js';
@@ -77,7 +79,7 @@ export interface ClusterDefinitionOptions {
   /** The cloud type, such as `maas`. */
   cloud_type: string;
   /** The profiles to include in the definition. */
-  profiles?: Many<DefinedProfileOptions> | undefined;
+  profiles?: Many<DefinedProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -87,7 +89,7 @@ export interface DefinedProfileOptions {
   /** The packs whose values override the profile's. */
   packs?: Many<PackOptions> | undefined;
   /** The UID of the cluster profile. */
-  uid: string | Pick<ClusterProfile, 'metadata'>;
+  uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -131,7 +133,7 @@ export interface ProfileUpdateOptions {
   /** The packs in the profile, ordered from the lowest layer to the highest. */
   packs?: Many<PackUpdateOptions> | undefined;
   /** The UID of the cluster profile. */
-  uid: string | Pick<AttachedProfile, 'metadata'>;
+  uid: string | Pick<AttachedProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

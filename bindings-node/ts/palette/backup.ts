@@ -2,9 +2,11 @@
 
 import type { Many } from '../calls.js';
 import type { Cluster } from './cluster.js';
+import type { TemplateClusterName } from './cluster_template.js';
 import type { Actor, Schedule } from './feature.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ClusterResourceMode } from './policy.js';
+import type { WorkspaceCluster } from './workspace.js';
 
 /** One backup of a cluster. Mirrors `v1BackupStatusMeta`. */
 export interface Backup {
@@ -155,7 +157,7 @@ export interface RestoreOptions {
   /** The UID of the request that created the backup. */
   backup_request_uid: string;
   /** The UID of the cluster to restore to. */
-  cluster_uid: string | Pick<Cluster, 'metadata'>;
+  cluster_uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster;
   /** Which cluster-scoped resources to restore. */
   cluster_resources?: ClusterResourceMode | undefined;
   /** The namespaces to restore. Empty means all namespaces. */

@@ -9,8 +9,9 @@ import { type CloudConfig, CloudConfigHandle } from './cloud_config.js';
 import { type Cluster, ClusterHandle, Clusters } from './cluster.js';
 import { ClusterGroups } from './cluster_group.js';
 import type { LogRequest } from './cluster_log.js';
-import { type ClusterProfile, ClusterProfileHandle, ClusterProfiles } from './cluster_profile.js';
-import { ClusterTemplates } from './cluster_template.js';
+import type { CloudConfigSummary, ProfileSummary } from './cluster_overview.js';
+import { type ClusterProfile, ClusterProfileHandle, type ClusterProfileTemplate, type ClusterProfileVersion, ClusterProfiles } from './cluster_profile.js';
+import { ClusterTemplates, type TemplateClusterName, type TemplateProfile } from './cluster_template.js';
 import { type CloudWatchOptions, DataSinks } from './data_sink.js';
 import { EcrRegistries } from './ecr_registry.js';
 import { type Gateway, GatewayHandle, Gateways } from './gateway.js';
@@ -27,14 +28,15 @@ import { Packs } from './pack.js';
 import { PackRegistries } from './pack_registry.js';
 import { type Project, Projects } from './project.js';
 import { Registries } from './registry.js';
-import { Roles } from './role.js';
+import { type ProjectRoles, Roles } from './role.js';
 import { SplunkSinks } from './splunk_sink.js';
 import { SshKeys } from './ssh_key.js';
 import { TagFilters } from './tag_filter.js';
 import { Teams } from './team.js';
 import { TenantSettings } from './tenant.js';
 import { type User, Users } from './user.js';
-import { Workspaces } from './workspace.js';
+import { type WorkspaceCluster, Workspaces } from './workspace.js';
+import type { ProjectWorkspaceRoles } from './workspace_role.js';
 
 /** The client's API calls. */
 export abstract class ClientCalls extends AnyClient {
@@ -64,10 +66,11 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /**
-   * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-   * cluster's `spec.cloud_config_ref`.
+   * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+   *
+   * Pass the cluster, its name or its UID, or the UID of the cloud configuration.
    */
-  cloudConfig(uid: string | Pick<CloudConfig, 'metadata'>): CloudConfigHandle {
+  cloudConfig(uid: string | Pick<CloudConfig, 'metadata'> | CloudConfigSummary | TemplateClusterName | WorkspaceCluster): CloudConfigHandle {
     return new CloudConfigHandle(this._connection, { uid: key(this, 'CloudConfigHandle', 'uid', uid) });
   }
 
@@ -82,12 +85,14 @@ export abstract class ClientCalls extends AnyClient {
    * Use the handle to read the cluster's state, change its profiles and settings, download kubeconfigs, and delete
    * it. Creating the handle does not send a request.
    */
-  cluster(uid: string | Pick<Cluster, 'metadata'>): ClusterHandle {
+  cluster(uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster): ClusterHandle {
     return new ClusterHandle(this._connection, { uid: key(this, 'ClusterHandle', 'uid', uid) });
   }
 
   /** Operates on one cluster profile, identified by UID or as `name@version`. */
-  clusterProfile(uid: string | Pick<ClusterProfile, 'metadata'>): ClusterProfileHandle {
+  clusterProfile(
+    uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile,
+  ): ClusterProfileHandle {
     return new ClusterProfileHandle(this._connection, { uid: key(this, 'ClusterProfileHandle', 'uid', uid) });
   }
 
@@ -150,11 +155,15 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /**
-   * Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+   * Operates on one node pool, identified by its cluster and its name.
    *
-   * Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+   * Pass the cluster, its name or its UID, or the UID of its cloud configuration. Use the handle to resize, update
+   * or delete the pool, and to list, cordon or delete its machines.
    */
-  nodePool(cloud_config_uid: string | Pick<CloudConfig, 'metadata'>, pool: string | Pick<NodePool, 'name'>): NodePoolHandle {
+  nodePool(
+    cloud_config_uid: string | Pick<CloudConfig, 'metadata'> | CloudConfigSummary | TemplateClusterName | WorkspaceCluster,
+    pool: string | Pick<NodePool, 'name'>,
+  ): NodePoolHandle {
     return new NodePoolHandle(this._connection, { cloud_config_uid: key(this, 'NodePoolHandle', 'cloud_config_uid', cloud_config_uid), pool: key(this, 'NodePoolHandle', 'pool', pool) });
   }
 
@@ -179,7 +188,7 @@ export abstract class ClientCalls extends AnyClient {
   }
 
   /** Manages the macros of one project. */
-  projectMacros(project_uid: string | Pick<Project, 'metadata'>): ProjectMacros {
+  projectMacros(project_uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles): ProjectMacros {
     return new ProjectMacros(this._connection, { project_uid: key(this, 'ProjectMacros', 'project_uid', project_uid) });
   }
 

@@ -101,8 +101,9 @@ export interface NodeImage {
 }
 
 /**
- * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
- * cluster's `spec.cloud_config_ref`.
+ * Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+ *
+ * Pass the cluster, its name or its UID, or the UID of the cloud configuration.
  */
 export class CloudConfigHandle extends Calls {
   /** The uid. */

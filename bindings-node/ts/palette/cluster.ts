@@ -1,22 +1,24 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, type Secret, type WaitOptions, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type EventStream, type List, type Many, type Pages, type Secret, type WaitOptions, definite, named } from '../calls.js';
 import type { AttachedProfile, ClusterDefinitionOptions, PackUpdatesOptions } from './attached_profile.js';
 import type { Backup, BackupRequest, Backups, Restore, RestoreOptions, Restores } from './backup.js';
 import type { NodeCertificates } from './certificate.js';
 import type { ImportOptions } from './cluster_import.js';
 import type { LogOptions, LogRequest } from './cluster_log.js';
 import type { ClusterFilter, ClusterOptions, HostClusterOptions, Location, NamespaceOptions, ProfilesOptions, RbacOptions } from './cluster_options.js';
-import type { ClusterFips, ClusterImport, ClusterOverview, ClusterSummary, VirtualClusters } from './cluster_overview.js';
+import type { ClusterFips, ClusterImport, ClusterOverview, ClusterSummary, ProfileSummary, VirtualClusters } from './cluster_overview.js';
 import type { ClusterUpdate } from './cluster_parts.js';
-import type { ClusterProfileTemplate } from './cluster_profile.js';
+import type { ClusterProfileTemplate, ClusterProfileVersion } from './cluster_profile.js';
 import type { ClusterConfig, ClusterLocation, ClusterMetadataOptions, ComponentUpgrades } from './cluster_settings.js';
+import type { TemplateClusterName, TemplateProfile } from './cluster_template.js';
 import type { ClusterProblem } from './cluster_validation.js';
 import type { Event, EventFilter } from './event.js';
 import type { Machine } from './machine.js';
 import type { Condition, Metadata, Reference } from './metadata.js';
 import type { Namespace, NamespaceLimits, NamespacesOptions } from './namespace.js';
 import type { NodePool, NodePoolOptions } from './node_pool.js';
+import type { NodePoolUpdate } from './node_pool_update.js';
 import type { Notification, NotificationFilter } from './notification.js';
 import type { Pack } from './pack.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
@@ -26,6 +28,7 @@ import type { Repave, RepaveCheck, RepaveState, RepaveValidation } from './repav
 import type { ScanOptions, ScanSchedule } from './scan.js';
 import type { KubeBenchReport, KubeHunterReport, ScanReports, SonobuoyReport, SyftReport } from './scan_report.js';
 import type { ClusterVariables, ProfileValuesOptions } from './variable.js';
+import type { WorkspaceCluster } from './workspace.js';
 
 /**
  * When Palette applies a profile change. Mirrors `v1SpcApplySettings.actionType`.
@@ -344,7 +347,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until a requested backup has finished.
+   * Waits until a requested backup has finished. This does not wait for scheduled backups.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
@@ -382,7 +385,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until a restore to this cluster has finished.
+   * Waits until a restore to this cluster has finished. This does not wait for the restored pods to become ready.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
@@ -489,11 +492,12 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
+   * Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
+   * cluster stays running while it is scaled or repaved; use `ClusterHandle.waitNodes` for those.
    *
-   * Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
-   * The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
-   * `ClusterHandle.approveRepave`.
+   * A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as progress,
+   * because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for approval, because
+   * the cluster cannot progress until you call `ClusterHandle.approveRepave`.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the cluster fails, is deleted or has a repave waiting
    * for approval. `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
@@ -503,7 +507,8 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
+   * Waits until the cluster's state is `Deleted` or Palette no longer has the cluster. This does not wait for MAAS
+   * to release and erase the cluster's machines.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
@@ -682,8 +687,8 @@ export class ClusterHandle extends Calls {
    *
    * @throws If a request fails, the stream yields the error and ends.
    */
-  followEvents(call?: CallOptions): Pages<Event> {
-    return this._pages('ClusterHandle.follow_events', {}, () => ({}), call);
+  followEvents(call?: CallOptions): EventStream<Event> {
+    return this._events('ClusterHandle.follow_events', {}, () => ({}), call);
   }
 
   /**
@@ -824,6 +829,48 @@ export class ClusterHandle extends Calls {
   }
 
   /**
+   * Changes the given settings of a node pool, and keeps all others. These settings replace the pool's nodes:
+   * `min_cpu`, `min_memory_mib`, `min_disk_gib`, `resource_pool`, `zones`, `tags`, `architecture`, `use_lxd_vm`,
+   * `network`, `kubeadm_configuration`, `cluster_api_configuration` and `health_check_configuration`. So can
+   * disabling `skip_kubernetes_upgrade`.
+   *
+   * Returns before the nodes change; wait with `ClusterHandle.waitNodes`. The driver's `apply` also checks the
+   * capacity and asks for your approval. Palette has no conditional update, so another client's edit of the pool
+   * between this call's read and its write is lost.
+   *
+   * @throws `NOT_FOUND` if there is no such cluster or pool. `STATE_CONFLICT` while the cluster is being
+   * provisioned.
+   */
+  updateNodePool(
+    name: string | (AnyCase<{ name: string }> & AnyCase<NodePoolUpdate> & CallOptions),
+    options?: AnyCase<NodePoolUpdate> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void>;
+  updateNodePool(name: string, options?: AnyCase<NodePoolUpdate> & CallOptions, call?: CallOptions): Promise<void>;
+  async updateNodePool(
+    name: string | (AnyCase<{ name: string }> & AnyCase<NodePoolUpdate> & CallOptions),
+    options?: AnyCase<NodePoolUpdate> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
+    await this._value('ClusterHandle.update_node_pool', named({ name }), options, call);
+  }
+
+  /**
+   * Waits until each node pool has its size in ready nodes, and no node is leaving or awaits a repave. Returns the
+   * nodes. Does not wait for packs to install, or for MAAS to release a machine. The default timeout is 6 hours.
+   *
+   * Palette reports no version for a node. The wait therefore expects every node that is older than the cluster's
+   * last upgrade to be replaced, until its pool has been quiet for its repave interval plus ten minutes. It warns if
+   * it ends that way. An autoscaled pool may have any size within its bounds.
+   *
+   * @throws `FAILED_STATE` if the cluster fails, is deleted or has a repave waiting for approval. `TIMEOUT`, with
+   * what remains, if the wait times out. `CANCELLED` if it is cancelled.
+   */
+  async waitNodes(wait?: WaitOptions): Promise<Machine[]> {
+    return this._wait('ClusterHandle.wait_nodes', {}, {}, wait);
+  }
+
+  /**
    * Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
    * preparing the cluster.
    *
@@ -834,7 +881,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Adds a node pool and returns its UID.
+   * Adds a node pool and returns its UID. Returns before the nodes exist; wait with `ClusterHandle.waitNodes`.
    *
    * @throws The same errors as `ClusterHandle.get` and `CloudConfigHandle.createNodePool`.
    */
@@ -843,9 +890,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Scales a node pool to `size` nodes.
+   * Scales a node pool to `size` nodes. Returns before the nodes change; wait with `ClusterHandle.waitNodes`.
    *
-   * Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+   * A minimum and a maximum that both equal the old size follow it. The driver's `apply` also checks the capacity.
    *
    * @throws `NOT_FOUND` if there is no such cluster or pool.
    */
@@ -873,8 +920,8 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
-   * `apply`.
+   * Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+   * `ClusterHandle.updateProfiles` or `ClusterHandle.updateNodePool`.
    *
    * @throws `INVALID_INPUT` if both `labels` and `tags` are set.
    */
@@ -883,22 +930,18 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the cluster is running and healthy. An alias for `ClusterHandle.waitRunningAndHealthy`.
+   * @hidden
    *
-   * A cluster stays running while a pool is scaled, so this does not wait for new nodes.
-   *
-   * @throws The same errors as `ClusterHandle.waitRunningAndHealthy`.
+   * @deprecated Use `waitRunningAndHealthy()`.
    */
   async waitRunning(wait?: WaitOptions): Promise<ClusterOverview> {
     return this._wait('ClusterHandle.wait_running', {}, {}, wait);
   }
 
   /**
-   * Waits until the cluster is running and healthy. An alias for `ClusterHandle.waitRunningAndHealthy`.
+   * @hidden
    *
-   * A cluster stays running while a pool is scaled, so this does not wait for new nodes.
-   *
-   * @throws The same errors as `ClusterHandle.waitRunningAndHealthy`.
+   * @deprecated Use `waitRunningAndHealthy()`.
    */
   async waitReady(wait?: WaitOptions): Promise<ClusterOverview> {
     return this._wait('ClusterHandle.wait_ready', {}, {}, wait);
@@ -947,7 +990,10 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
-  async removeProfiles(profile_uids: Many<string | Pick<AttachedProfile, 'metadata'>>, call?: CallOptions): Promise<void> {
+  async removeProfiles(
+    profile_uids: Many<string | Pick<AttachedProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile>,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('ClusterHandle.remove_profiles', { profile_uids }, {}, call);
   }
 
@@ -1065,7 +1111,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Approves the pending repave.
+   * Approves the pending repave. Returns before any node is replaced; wait with `ClusterHandle.waitNodes`.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
    *
@@ -1123,7 +1169,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the requested scans have finished and returns their reports.
+   * Waits until the requested scans have finished and returns their reports. This does not wait for scheduled scans.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
@@ -1187,7 +1233,11 @@ export class ClusterHandle extends Calls {
     return this._bytes('ClusterHandle.sbom', { report, image }, {}, call);
   }
 
-  /** @hidden The former name of `sbom`. */
+  /**
+   * @hidden
+   *
+   * @deprecated Use `sbom()`.
+   */
   async softwareBill(report: string | Pick<SyftReport, 'metadata'>, image: string, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('ClusterHandle.software_bill', { report, image }, {}, call);
   }
@@ -1250,7 +1300,7 @@ export class Clusters extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
-  async get(uid: string | Pick<Cluster, 'metadata'>, call?: CallOptions): Promise<Cluster> {
+  async get(uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster, call?: CallOptions): Promise<Cluster> {
     return this._value('Clusters.get', { uid }, {}, call);
   }
 

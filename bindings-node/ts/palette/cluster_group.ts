@@ -4,8 +4,9 @@ import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../
 import type { Cluster } from './cluster.js';
 import type { HostEndpointType } from './cluster_options.js';
 import type { ProfileSummary } from './cluster_overview.js';
-import type { ClusterProfileTemplate, ProfileOptions } from './cluster_profile.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion, ProfileOptions } from './cluster_profile.js';
 import type { HostClusterEndpointConfig } from './cluster_settings.js';
+import type { TemplateClusterName, TemplateProfile } from './cluster_template.js';
 import type { Metadata, MetadataOptions, Reference } from './metadata.js';
 import type { WorkspaceCluster } from './workspace.js';
 
@@ -78,7 +79,7 @@ export interface ClusterGroupHost {
 /** A host cluster in a cluster group, with its endpoint settings. Mirrors `v1ClusterGroupHostClusterConfig`. */
 export interface ClusterGroupHostOptions {
   /** The UID of the host cluster. */
-  uid: string | Pick<Cluster, 'metadata'>;
+  uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster;
   /** The ingress hostname, such as `*.dev.example.com`. */
   ingress_host?: string | undefined;
   /** The port of the host cluster's ingress. */
@@ -124,9 +125,9 @@ export interface ClusterGroupOptions {
   /** The name of the cluster group. */
   name: string;
   /** The add-on profiles to apply to virtual clusters in the group. */
-  profiles?: Many<ProfileOptions> | undefined;
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** The host clusters in the group. */
-  hosts?: Many<ClusterGroupHostOptions> | undefined;
+  hosts?: Many<ClusterGroupHostOptions | string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster> | undefined;
   /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
   /** The Kubernetes distribution that virtual clusters run. Default: K3s. */
@@ -148,7 +149,7 @@ export interface ClusterGroupOptions {
 /** The profiles to apply to the virtual clusters in a cluster group. Mirrors `v1SpectroClusterProfiles`. */
 export interface ClusterGroupProfilesOptions {
   /** The complete list of profiles. An empty list removes all profiles. */
-  profiles?: Many<ProfileOptions> | undefined;
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -210,7 +211,7 @@ export interface ClusterGroupSummarySpec {
 /** The host clusters and virtual cluster settings of a cluster group. Mirrors `v1ClusterGroupHostClusterEntity`. */
 export interface UpdateClusterGroup {
   /** The host clusters in the group. */
-  hosts?: Many<ClusterGroupHostOptions> | undefined;
+  hosts?: Many<ClusterGroupHostOptions | string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster> | undefined;
   /** How virtual clusters are exposed: through an ingress or a load balancer. */
   endpoint_type?: HostEndpointType | undefined;
   /** The Kubernetes distribution that virtual clusters run. Default: K3s. */
@@ -269,7 +270,7 @@ export class ClusterGroups extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
-  async get(uid: string | Pick<ClusterGroup, 'metadata'>, call?: CallOptions): Promise<ClusterGroup> {
+  async get(uid: string | Pick<ClusterGroup, 'metadata'> | ClusterGroupName, call?: CallOptions): Promise<ClusterGroup> {
     return this._value('ClusterGroups.get', { uid }, {}, call);
   }
 
@@ -294,7 +295,7 @@ export class ClusterGroups extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
   async update(
-    uid: string | Pick<ClusterGroup, 'metadata'>,
+    uid: string | Pick<ClusterGroup, 'metadata'> | ClusterGroupName,
     options?: AnyCase<UpdateClusterGroup> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -310,7 +311,11 @@ export class ClusterGroups extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
-  async updateMetadata(uid: string | Pick<ClusterGroup, 'metadata'>, options: MetadataOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateMetadata(
+    uid: string | Pick<ClusterGroup, 'metadata'> | ClusterGroupName,
+    options: MetadataOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('ClusterGroups.update_metadata', { uid }, options, call);
   }
 
@@ -324,7 +329,7 @@ export class ClusterGroups extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
   async replaceProfiles(
-    uid: string | Pick<ClusterGroup, 'metadata'>,
+    uid: string | Pick<ClusterGroup, 'metadata'> | ClusterGroupName,
     options?: ClusterGroupProfilesOptions & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -338,7 +343,7 @@ export class ClusterGroups extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
-  async delete(uid: string | Pick<ClusterGroup, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<ClusterGroup, 'metadata'> | ClusterGroupName, call?: CallOptions): Promise<void> {
     await this._value('ClusterGroups.delete', { uid }, {}, call);
   }
 }

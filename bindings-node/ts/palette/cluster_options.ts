@@ -2,11 +2,14 @@
 
 import type { Many } from '../calls.js';
 import type { CloudAccount } from './cloud_account.js';
-import type { ApplyAction, Cluster, ClusterState, ClusterType } from './cluster.js';
-import type { ProfileOptions } from './cluster_profile.js';
-import type { ClusterTemplate } from './cluster_template.js';
+import type { ApplyAction, Cluster, ClusterState, ClusterType, TemplateReference } from './cluster.js';
+import type { ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion, ProfileOptions } from './cluster_profile.js';
+import type { ClusterTemplate, TemplateClusterName, TemplateProfile } from './cluster_template.js';
+import type { TemplateUse } from './maintenance_policy.js';
 import type { NodePoolOptions } from './node_pool.js';
 import type { BackupPolicy, OsPatchPolicy, ScanPolicy } from './policy.js';
+import type { WorkspaceCluster } from './workspace.js';
 
 /**
  * The kind of a Kubernetes role binding. Mirrors `v1ClusterRbacBinding.type`.
@@ -118,8 +121,11 @@ export interface ClusterOptions {
   annotations?: Record<string, string> | undefined;
   /** The UID of the cloud account to use. */
   cloud_account_uid: string | Pick<CloudAccount, 'metadata'>;
-  /** The cluster profiles: one infrastructure profile and any add-on profiles. */
-  profiles?: Many<ProfileOptions> | undefined;
+  /**
+   * The cluster profiles: one infrastructure profile and any add-on profiles. Give each as `name@version`, or with
+   * its options.
+   */
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** The node pools. One of them must be the control plane pool. */
   node_pools?: Many<NodePoolOptions> | undefined;
   /** The MAAS DNS domain. Cannot be changed after the cluster is created. */
@@ -133,7 +139,7 @@ export interface ClusterOptions {
   /** Whether to set up the nodes as hosts for LXD virtual machines. */
   enable_lxd_vm?: boolean | undefined;
   /** The UID of a cluster template to use instead of `profiles`. Requires `timezone`. */
-  template_uid?: string | Pick<ClusterTemplate, 'metadata'> | undefined;
+  template_uid?: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse | undefined;
   /** How Palette manages the cluster. Default: `PureManage`. */
   cluster_type?: ClusterType | undefined;
   /** The schedule and content of backups. */
@@ -191,7 +197,7 @@ export interface HyperShiftOptions {
   /** The cluster's role: a HyperShift host or a hosted OpenShift cluster. */
   deployment_type?: DeploymentType | undefined;
   /** The UID of the cluster that hosts the control plane. Required for `openshift`. */
-  host_cluster_uid?: string | Pick<Cluster, 'metadata'> | undefined;
+  host_cluster_uid?: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -233,7 +239,7 @@ export interface NamespaceOptions {
 /** A change to the profiles attached to a cluster. Mirrors `v1SpectroClusterProfiles`. */
 export interface ProfilesOptions {
   /** The profiles to attach or update. Required. */
-  profiles?: Many<ProfileOptions> | undefined;
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** When to apply the change. Default: immediately. */
   apply?: ApplyAction | undefined;
   /** Whether to mark the notification for this update as resolved. Default: false. */

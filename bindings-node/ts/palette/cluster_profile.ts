@@ -2,13 +2,16 @@
 
 import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, definite, named } from '../calls.js';
 import type { AttachedPack, AttachedProfile, PackUpdateOptions } from './attached_profile.js';
-import type { ClusterFips } from './cluster_overview.js';
+import type { ClusterFips, ProfileSummary } from './cluster_overview.js';
+import type { TemplateProfile } from './cluster_template.js';
 import type { ClusterProblem } from './cluster_validation.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Pack, PackOptions, PackType } from './pack.js';
 import type { Project } from './project.js';
 import type { Registry } from './registry.js';
+import type { ProjectRoles } from './role.js';
 import type { ProfileVariable, VariableOptions, VariablesOptions } from './variable.js';
+import type { ProjectWorkspaceRoles } from './workspace_role.js';
 
 /**
  * The file format for exporting or importing a profile.
@@ -86,6 +89,11 @@ export interface ClusterProfile {
   status: ClusterProfileStatus;
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
+  /**
+   * Whether the draft differs from the published content, which is all that clusters get. In a list, a change of
+   * only pack values does not show. This property is not enumerable.
+   */
+  readonly has_unpublished_changes: boolean;
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */
@@ -196,6 +204,11 @@ export interface ClusterProfileSummary {
   status: ClusterProfileStatus;
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
+  /**
+   * Whether the draft differs from the published content, which is all that clusters get. In a list, a change of
+   * only pack values does not show. This property is not enumerable.
+   */
+  readonly has_unpublished_changes: boolean;
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */
@@ -249,7 +262,7 @@ export interface CopyProfileOptions {
   /** The name of the new profile. */
   name: string;
   /** The UID of the project to clone the profile into. Default: the client's project. */
-  project_uid?: string | Pick<Project, 'metadata'> | undefined;
+  project_uid?: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles | undefined;
   /** The scope that owns the new profile. Default: project. */
   scope: Scope;
   /** The version of the new profile. Default: the version of the original. */
@@ -339,13 +352,13 @@ export interface ProfileNameSpec {
 
 /** A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`. */
 export interface ProfileOptions {
-  /** The UID of the profile. */
-  uid: string | Pick<ClusterProfile, 'metadata'>;
+  /** The profile, its UID or `name@version`. */
+  uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /**
    * The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
    * second time.
    */
-  replaces?: string | Pick<AttachedProfile, 'metadata'> | undefined;
+  replaces?: string | Pick<AttachedProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile | undefined;
   /** The packs whose values override the profile's. */
   packs?: Many<PackOptions> | undefined;
   /** The values for the profile's variables. */
@@ -677,7 +690,10 @@ export class ClusterProfiles extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
-  async get(uid: string | Pick<ClusterProfile, 'metadata'>, call?: CallOptions): Promise<ClusterProfile> {
+  async get(
+    uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile,
+    call?: CallOptions,
+  ): Promise<ClusterProfile> {
     return this._value('ClusterProfiles.get', { uid }, {}, call);
   }
 
@@ -770,7 +786,10 @@ export class ClusterProfiles extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async deleteMany(uids: Many<string | Pick<ClusterProfile, 'metadata'>>, call?: CallOptions): Promise<BulkDeletion> {
+  async deleteMany(
+    uids: Many<string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile>,
+    call?: CallOptions,
+  ): Promise<BulkDeletion> {
     return this._value('ClusterProfiles.delete_many', { uids }, {}, call);
   }
 

@@ -1,11 +1,15 @@
 // Made by `make generate` from the definitions in palette-client.
 
 import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
-import type { Cluster } from './cluster.js';
-import type { ClusterProfile } from './cluster_profile.js';
-import type { MaintenancePolicy } from './maintenance_policy.js';
+import type { Cluster, TemplateReference } from './cluster.js';
+import type { ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion } from './cluster_profile.js';
+import type { MaintenancePolicy, TemplateUse } from './maintenance_policy.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Project } from './project.js';
+import type { ProjectRoles } from './role.js';
+import type { WorkspaceCluster } from './workspace.js';
+import type { ProjectWorkspaceRoles } from './workspace_role.js';
 
 /**
  * Whether a template variable has one shared value or a value per cluster. Mirrors
@@ -89,9 +93,9 @@ export interface ClusterTemplateFilter {
   /** Only cluster templates for these cloud types, such as `maas`. */
   clouds?: Many<Cloud>;
   /** Only templates that use the policy with this UID. */
-  policy_uid?: string | Pick<MaintenancePolicy, 'metadata'>;
+  policy_uid?: string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy;
   /** Only templates in the project with this UID. */
-  project_uid?: string | Pick<Project, 'metadata'>;
+  project_uid?: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles;
   /** Only cluster templates that have one of these tags. */
   tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -109,9 +113,9 @@ export interface ClusterTemplateOptions {
   /** The cloud type, such as `maas`. */
   cloud_type?: string | undefined;
   /** The maintenance policies to attach to the template. */
-  policies?: Many<TemplatePolicyOptions> | undefined;
+  policies?: Many<TemplatePolicyOptions | string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy> | undefined;
   /** The cluster profiles in the template. */
-  profiles?: Many<TemplateProfileOptions> | undefined;
+  profiles?: Many<TemplateProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -182,7 +186,7 @@ export interface ClusterTemplateSummaryStatus {
 /** The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`. */
 export interface ProfileClusterValues {
   /** The UID of the cluster profile. */
-  uid: string | Pick<ClusterProfile, 'metadata'>;
+  uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /** The variables of the profile. */
   variables?: Many<VariableClusterValues> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -238,7 +242,7 @@ export interface TemplateMetadataOptions {
 /** The maintenance policies of a template. Mirrors `v1ClusterTemplatePoliciesUpdateEntity`. */
 export interface TemplatePoliciesOptions {
   /** The complete list of policies. An empty list removes all policies. */
-  policies?: Many<TemplatePolicyOptions> | undefined;
+  policies?: Many<TemplatePolicyOptions | string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -256,7 +260,7 @@ export interface TemplatePolicyOptions {
   /** The kind of policy: `maintenance`. */
   kind?: string | undefined;
   /** The UID of the policy that the template uses. */
-  uid: string | Pick<MaintenancePolicy, 'metadata'>;
+  uid: string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -272,7 +276,7 @@ export interface TemplateProfile {
 /** A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`. */
 export interface TemplateProfileOptions {
   /** The UID of the cluster profile. */
-  uid: string | Pick<ClusterProfile, 'metadata'>;
+  uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /** The variables of the profile. */
   variables?: Many<TemplateVariableOptions> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -282,7 +286,7 @@ export interface TemplateProfileOptions {
 /** The profiles of a template. Mirrors `v1ClusterTemplateProfilesUpdateEntity`. */
 export interface TemplateProfilesOptions {
   /** The complete list of profiles. An empty list removes all profiles. */
-  profiles?: Many<TemplateProfileOptions> | undefined;
+  profiles?: Many<TemplateProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -306,7 +310,7 @@ export interface TemplateProgressClusters {
 /** The value of a variable on one cluster. Mirrors `v1ClusterVariableValue`. */
 export interface TemplateValueOptions {
   /** The UID of the cluster that the variable's value applies to. */
-  uid: string | Pick<Cluster, 'metadata'>;
+  uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster;
   /** The variable's value for this cluster. */
   value: string;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -377,7 +381,7 @@ export class ClusterTemplates extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
-  async get(uid: string | Pick<ClusterTemplate, 'metadata'>, call?: CallOptions): Promise<ClusterTemplate> {
+  async get(uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse, call?: CallOptions): Promise<ClusterTemplate> {
     return this._value('ClusterTemplates.get', { uid }, {}, call);
   }
 
@@ -402,7 +406,7 @@ export class ClusterTemplates extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
   async updateMetadata(
-    uid: string | Pick<ClusterTemplate, 'metadata'>,
+    uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse,
     options: TemplateMetadataOptions & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -419,7 +423,7 @@ export class ClusterTemplates extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
   async replacePolicies(
-    uid: string | Pick<ClusterTemplate, 'metadata'>,
+    uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse,
     options?: TemplatePoliciesOptions & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -436,7 +440,7 @@ export class ClusterTemplates extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
   async replaceProfiles(
-    uid: string | Pick<ClusterTemplate, 'metadata'>,
+    uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse,
     options?: AnyCase<TemplateProfilesOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -450,7 +454,11 @@ export class ClusterTemplates extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
-  async updateVariables(uid: string | Pick<ClusterTemplate, 'metadata'>, profiles: Many<ProfileClusterValues>, call?: CallOptions): Promise<void> {
+  async updateVariables(
+    uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse,
+    profiles: Many<ProfileClusterValues>,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('ClusterTemplates.update_variables', { uid, profiles }, {}, call);
   }
 
@@ -462,8 +470,8 @@ export class ClusterTemplates extends Calls {
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
   async upgrade(
-    uid: string | Pick<ClusterTemplate, 'metadata'>,
-    clusters: Many<string | Pick<Cluster, 'metadata'>>,
+    uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse,
+    clusters: Many<string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster>,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('ClusterTemplates.upgrade', { uid, clusters }, {}, call);
@@ -476,7 +484,7 @@ export class ClusterTemplates extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
    */
-  async delete(uid: string | Pick<ClusterTemplate, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<ClusterTemplate, 'metadata'> | TemplateReference | TemplateUse, call?: CallOptions): Promise<void> {
     await this._value('ClusterTemplates.delete', { uid }, {}, call);
   }
 }

@@ -4,7 +4,7 @@ import { type AnyCase, type CallOptions, Calls, type Secret, type WaitOptions } 
 import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata } from './metadata.js';
 import type { OciContent, OciRegistryStatus } from './oci_registry.js';
-import type { RegistrySync, RegistryTls } from './registry.js';
+import type { Registry, RegistrySync, RegistryTls } from './registry.js';
 
 /** An OCI registry in Amazon Elastic Container Registry (ECR). Mirrors `v1EcrRegistry`. */
 export interface EcrRegistry {
@@ -135,7 +135,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
-  async get(uid: string | Pick<EcrRegistry, 'metadata'>, call?: CallOptions): Promise<EcrRegistry> {
+  async get(uid: string | Pick<EcrRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<EcrRegistry> {
     return this._value('EcrRegistries.get', { uid }, {}, call);
   }
 
@@ -173,7 +173,7 @@ export class EcrRegistries extends Calls {
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
   async update(
-    uid: string | Pick<EcrRegistry, 'metadata'>,
+    uid: string | Pick<EcrRegistry, 'metadata'> | Registry,
     options: AnyCase<EcrRegistryOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -187,7 +187,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
-  async delete(uid: string | Pick<EcrRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<EcrRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('EcrRegistries.delete', { uid }, {}, call);
   }
 
@@ -198,7 +198,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
-  async sync(uid: string | Pick<EcrRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async sync(uid: string | Pick<EcrRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('EcrRegistries.sync', { uid }, {}, call);
   }
 
@@ -209,7 +209,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
-  async syncStatus(uid: string | Pick<EcrRegistry, 'metadata'>, call?: CallOptions): Promise<RegistrySync> {
+  async syncStatus(uid: string | Pick<EcrRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<RegistrySync> {
     return this._value('EcrRegistries.sync_status', { uid }, {}, call);
   }
 
@@ -219,7 +219,7 @@ export class EcrRegistries extends Calls {
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
    */
-  async waitSynced(uid: string | Pick<EcrRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
+  async waitSynced(uid: string | Pick<EcrRegistry, 'metadata'> | Registry, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('EcrRegistries.wait_synced', { uid }, {}, wait);
   }
 }

@@ -2,9 +2,10 @@
 
 import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, type WaitOptions, definite } from '../calls.js';
 import type { MaasCredentials } from './cloud_account.js';
-import type { ClusterSummary } from './cluster_overview.js';
-import type { ClusterProfile, ClusterProfileTemplate, ProfileOptions } from './cluster_profile.js';
+import type { ClusterSummary, ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion, ProfileOptions } from './cluster_profile.js';
 import type { ClusterSettings } from './cluster_settings.js';
+import type { TemplateProfile } from './cluster_template.js';
 import type { Health } from './health.js';
 import type { IpPool } from './ip_pool.js';
 import type { Metadata } from './metadata.js';
@@ -79,7 +80,7 @@ export interface GatewayConfigOptions {
    * The gateway's profile (see `GatewayHandle.clusterProfile`) with your own values, such as proxies and the pod and
    * service CIDRs.
    */
-  profiles?: Many<ProfileOptions> | undefined;
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** The management settings of the gateway's cluster. */
   settings?: ClusterSettings | undefined;
   /** The MAAS availability zones to allocate machines from. */
@@ -286,8 +287,8 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
-   * nodes.
+   * Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+   * nodes, use `GatewayHandle.resize`.
    *
    * To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
    *
@@ -362,11 +363,27 @@ export class GatewayHandle extends Calls {
 
   /**
    * Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
+   * This does not wait for the new nodes of a resize, because the gateway stays running; use
+   * `ClusterHandle.waitNodes` on the gateway's cluster for those.
    *
    * @throws `TIMEOUT`, with the last observed state, if the wait times out. `CANCELLED` if it is cancelled.
    */
   async waitRunning(wait?: WaitOptions): Promise<Gateway> {
     return this._wait('GatewayHandle.wait_running', {}, {}, wait);
+  }
+
+  /**
+   * Scales the gateway from 1 node to 3, and keeps its other settings. Returns before the new nodes exist.
+   *
+   * To wait for them, call `ClusterHandle.waitNodes` in the tenant scope, on the cluster in the gateway's
+   * `spec.spectro_cluster_uid`. This call does not check that MAAS has free machines.
+   *
+   * @throws `FORBIDDEN`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BAD_REQUEST`, with
+   * the rule `E_PCG_SIZE`, if the size is neither 1 nor 3. `STATE_CONFLICT` if Palette manages no nodes for the
+   * gateway.
+   */
+  async resize(size: number, call?: CallOptions): Promise<void> {
+    await this._value('GatewayHandle.resize', { size }, {}, call);
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { type AnyCase, type CallOptions, Calls, type Many, type Pages, type WaitOptions, definite } from '../calls.js';
 import type { Metadata } from './metadata.js';
-import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
+import type { Registry, RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
 
 /**
  * The scope of the registries to list.
@@ -210,7 +210,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
-  async get(uid: string | Pick<HelmRegistry, 'metadata'>, call?: CallOptions): Promise<HelmRegistry> {
+  async get(uid: string | Pick<HelmRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<HelmRegistry> {
     return this._value('HelmRegistries.get', { uid }, {}, call);
   }
 
@@ -246,7 +246,7 @@ export class HelmRegistries extends Calls {
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
   async update(
-    uid: string | Pick<HelmRegistry, 'metadata'>,
+    uid: string | Pick<HelmRegistry, 'metadata'> | Registry,
     options: AnyCase<UpdateHelmRegistry> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -260,7 +260,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
-  async delete(uid: string | Pick<HelmRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<HelmRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('HelmRegistries.delete', { uid }, {}, call);
   }
 
@@ -271,7 +271,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
-  async sync(uid: string | Pick<HelmRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async sync(uid: string | Pick<HelmRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('HelmRegistries.sync', { uid }, {}, call);
   }
 
@@ -282,17 +282,18 @@ export class HelmRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
-  async syncStatus(uid: string | Pick<HelmRegistry, 'metadata'>, call?: CallOptions): Promise<RegistrySync> {
+  async syncStatus(uid: string | Pick<HelmRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<RegistrySync> {
     return this._value('HelmRegistries.sync_status', { uid }, {}, call);
   }
 
   /**
-   * Waits until the registry has finished synchronizing.
+   * Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+   * begun.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
    */
-  async waitSynced(uid: string | Pick<HelmRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
+  async waitSynced(uid: string | Pick<HelmRegistry, 'metadata'> | Registry, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('HelmRegistries.wait_synced', { uid }, {}, wait);
   }
 }

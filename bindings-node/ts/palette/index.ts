@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-export type { AnyCase, CallOptions, Endless, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
+export type { AnyCase, CallOptions, Endless, EventStream, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
 export * from './alert.js';
 export * from './api_key.js';
 export * from './attached_profile.js';
@@ -39,6 +39,7 @@ export * from './maintenance_policy.js';
 export * from './metadata.js';
 export * from './namespace.js';
 export * from './node_pool.js';
+export * from './node_pool_update.js';
 export * from './notification.js';
 export * from './oci_registry.js';
 export * from './organization.js';

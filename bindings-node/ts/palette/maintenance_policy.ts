@@ -1,6 +1,7 @@
 // Made by `make generate` from the definitions in palette-client.
 
 import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
+import type { TemplatePolicy } from './cluster_template.js';
 import type { Metadata } from './metadata.js';
 
 /** A maintenance policy, which defines when a template's clusters can be updated. Mirrors `v1SpcPolicyEntity`. */
@@ -133,7 +134,7 @@ export class MaintenancePolicies extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */
-  async get(uid: string | Pick<MaintenancePolicy, 'metadata'>, call?: CallOptions): Promise<MaintenancePolicy> {
+  async get(uid: string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy, call?: CallOptions): Promise<MaintenancePolicy> {
     return this._value('MaintenancePolicies.get', { uid }, {}, call);
   }
 
@@ -158,7 +159,7 @@ export class MaintenancePolicies extends Calls {
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */
   async update(
-    uid: string | Pick<MaintenancePolicy, 'metadata'>,
+    uid: string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy,
     options: MaintenancePolicyOptions & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -172,7 +173,7 @@ export class MaintenancePolicies extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.
    */
-  async delete(uid: string | Pick<MaintenancePolicy, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<MaintenancePolicy, 'metadata'> | TemplatePolicy, call?: CallOptions): Promise<void> {
     await this._value('MaintenancePolicies.delete', { uid }, {}, call);
   }
 }

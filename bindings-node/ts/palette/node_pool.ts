@@ -61,6 +61,13 @@ export const UpdateStrategyType = {
 } as const;
 export type UpdateStrategyType = (typeof UpdateStrategyType)[keyof typeof UpdateStrategyType];
 
+/** A `UpdateStrategyType` as an argument: either its display name or its name in the API. */
+export type UpdateStrategyTypeName =
+  | UpdateStrategyType
+  | 'expand_first'
+  | 'contract_first'
+  | 'custom';
+
 /** The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`. */
 export interface InstanceType {
   /** Minimum number of CPU cores in each machine. */
@@ -203,8 +210,8 @@ export interface NodePoolOptions {
   use_lxd_vm?: boolean | undefined;
   /** The network settings, for nodes with static IP addresses. */
   network?: NodePoolNetworkOptions | undefined;
-  /** The rolling update strategy. Default: Expand First. */
-  update_strategy?: UpdateStrategyType | undefined;
+  /** The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand First. */
+  update_strategy?: UpdateStrategyTypeName | undefined;
   /** Maximum number or percentage of extra nodes during an update. `Custom` strategy only. */
   max_surge?: string | undefined;
   /** Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only. */
@@ -281,9 +288,10 @@ export interface UpdateStrategy {
 }
 
 /**
- * Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+ * Operates on one node pool, identified by its cluster and its name.
  *
- * Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
+ * Pass the cluster, its name or its UID, or the UID of its cloud configuration. Use the handle to resize, update
+ * or delete the pool, and to list, cordon or delete its machines.
  */
 export class NodePoolHandle extends Calls {
   /** The cloud config uid. */
@@ -306,7 +314,8 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * Replaces the whole node pool. Fields that you omit are reset, so start from the values that `NodePoolHandle.get`
+   * Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change only
+   * some settings, use `ClusterHandle.updateNodePool`. Otherwise, start from the values that `NodePoolHandle.get`
    * returns.
    *
    * To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
@@ -331,7 +340,8 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * Scales the node pool to `size` nodes without changing other settings.
+   * Scales the node pool to `size` nodes without changing other settings. A minimum and a maximum that both equal
+   * the old size follow it. Returns before the nodes change; wait with `ClusterHandle.waitNodes`.
    *
    * @throws The same errors as `NodePoolHandle.get` and `NodePoolHandle.update`.
    */
@@ -387,8 +397,8 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordonMachine` and
-   * `NodePoolHandle.uncordonMachine`.
+   * Waits until a cordon or uncordon operation has finished. This does not wait for evicted pods to start on other
+   * nodes. See `NodePoolHandle.cordonMachine` and `NodePoolHandle.uncordonMachine`.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.

@@ -3,7 +3,7 @@
 import { type AnyCase, type CallOptions, Calls, type List, type WaitOptions } from '../calls.js';
 import type { RegistrySummaryStatus } from './helm_registry.js';
 import type { Metadata } from './metadata.js';
-import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
+import type { Registry, RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
 
 /**
  * The type of content in an OCI registry. Mirrors `v1BasicOciRegistrySpec.providerType`.
@@ -166,7 +166,7 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
-  async get(uid: string | Pick<BasicOciRegistry, 'metadata'>, call?: CallOptions): Promise<BasicOciRegistry> {
+  async get(uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<BasicOciRegistry> {
     return this._value('BasicOciRegistries.get', { uid }, {}, call);
   }
 
@@ -207,7 +207,7 @@ export class BasicOciRegistries extends Calls {
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
   async update(
-    uid: string | Pick<BasicOciRegistry, 'metadata'>,
+    uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry,
     options: AnyCase<BasicOciRegistryOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -221,7 +221,7 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
-  async delete(uid: string | Pick<BasicOciRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('BasicOciRegistries.delete', { uid }, {}, call);
   }
 
@@ -232,7 +232,7 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
-  async sync(uid: string | Pick<BasicOciRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async sync(uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('BasicOciRegistries.sync', { uid }, {}, call);
   }
 
@@ -243,17 +243,18 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such basic oci registry.
    */
-  async syncStatus(uid: string | Pick<BasicOciRegistry, 'metadata'>, call?: CallOptions): Promise<RegistrySync> {
+  async syncStatus(uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<RegistrySync> {
     return this._value('BasicOciRegistries.sync_status', { uid }, {}, call);
   }
 
   /**
-   * Waits until the registry has finished synchronizing.
+   * Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+   * begun.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
    */
-  async waitSynced(uid: string | Pick<BasicOciRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
+  async waitSynced(uid: string | Pick<BasicOciRegistry, 'metadata'> | Registry, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('BasicOciRegistries.wait_synced', { uid }, {}, wait);
   }
 }

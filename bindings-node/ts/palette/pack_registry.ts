@@ -3,7 +3,7 @@
 import { type AnyCase, type CallOptions, Calls, type Pages, type WaitOptions, definite } from '../calls.js';
 import type { RegistryFilter, RegistrySummaryStatus } from './helm_registry.js';
 import type { Metadata } from './metadata.js';
-import type { RegistryAuth, RegistrySync } from './registry.js';
+import type { Registry, RegistryAuth, RegistrySync } from './registry.js';
 
 /** A registry of packs in Palette's native format. Mirrors `v1PackRegistry`. */
 export interface PackRegistry {
@@ -108,7 +108,7 @@ export class PackRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
-  async get(uid: string | Pick<PackRegistry, 'metadata'>, call?: CallOptions): Promise<PackRegistry> {
+  async get(uid: string | Pick<PackRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<PackRegistry> {
     return this._value('PackRegistries.get', { uid }, {}, call);
   }
 
@@ -119,7 +119,7 @@ export class PackRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
-  async sync(uid: string | Pick<PackRegistry, 'metadata'>, call?: CallOptions): Promise<void> {
+  async sync(uid: string | Pick<PackRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<void> {
     await this._value('PackRegistries.sync', { uid }, {}, call);
   }
 
@@ -130,17 +130,18 @@ export class PackRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such pack registry.
    */
-  async syncStatus(uid: string | Pick<PackRegistry, 'metadata'>, call?: CallOptions): Promise<RegistrySync> {
+  async syncStatus(uid: string | Pick<PackRegistry, 'metadata'> | Registry, call?: CallOptions): Promise<RegistrySync> {
     return this._value('PackRegistries.sync_status', { uid }, {}, call);
   }
 
   /**
-   * Waits until the registry has finished synchronizing.
+   * Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+   * begun.
    *
    * @throws `FAILED_STATE`, with the reason from Palette, if the operation fails. `TIMEOUT` if the wait times out.
    * `CANCELLED` if it is cancelled.
    */
-  async waitSynced(uid: string | Pick<PackRegistry, 'metadata'>, wait?: WaitOptions): Promise<RegistrySync> {
+  async waitSynced(uid: string | Pick<PackRegistry, 'metadata'> | Registry, wait?: WaitOptions): Promise<RegistrySync> {
     return this._wait('PackRegistries.wait_synced', { uid }, {}, wait);
   }
 }

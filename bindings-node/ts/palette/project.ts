@@ -3,10 +3,11 @@
 import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { AlertOptions } from './alert.js';
 import type { Metadata, Reference } from './metadata.js';
-import type { Role } from './role.js';
+import type { ProjectRoles, Role } from './role.js';
 import type { Team } from './team.js';
 import type { ProjectClusterSettings, RemediationOptions } from './tenant.js';
 import type { UserAccount } from './user.js';
+import type { ProjectWorkspaceRoles } from './workspace_role.js';
 
 /** A project alert and its notification channels. Mirrors `v1Alert`. */
 export interface Alert {
@@ -206,7 +207,7 @@ export class Projects extends Calls {
    * @throws `NOT_FOUND` if there is no such project.
    */
   async replaceAlert(
-    uid: string | Pick<Project, 'metadata'>,
+    uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles,
     component: string,
     options?: AnyCase<AlertOptions> & CallOptions,
     call?: CallOptions,
@@ -241,7 +242,7 @@ export class Projects extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
-  async get(uid: string | Pick<Project, 'metadata'>, call?: CallOptions): Promise<ProjectDetails> {
+  async get(uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles, call?: CallOptions): Promise<ProjectDetails> {
     return this._value('Projects.get', { uid }, {}, call);
   }
 
@@ -265,7 +266,11 @@ export class Projects extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
-  async update(uid: string | Pick<Project, 'metadata'>, options: AnyCase<ProjectOptions> & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles,
+    options: AnyCase<ProjectOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Projects.update', { uid }, options, call);
   }
 
@@ -277,7 +282,7 @@ export class Projects extends Calls {
    * @throws `STATE_CONFLICT` if the project still contains resources and `clean_up` is not set.
    */
   async delete(
-    uid: string | Pick<Project, 'metadata'>,
+    uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles,
     options?: AnyCase<DeleteProjectOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -291,7 +296,7 @@ export class Projects extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
-  async clusterSettings(uid: string | Pick<Project, 'metadata'>, call?: CallOptions): Promise<ProjectClusterSettings> {
+  async clusterSettings(uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles, call?: CallOptions): Promise<ProjectClusterSettings> {
     return this._value('Projects.cluster_settings', { uid }, {}, call);
   }
 
@@ -305,7 +310,7 @@ export class Projects extends Calls {
    * @throws `NOT_FOUND` if there is no such project.
    */
   async setRemediation(
-    uid: string | Pick<Project, 'metadata'>,
+    uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles,
     options?: AnyCase<RemediationOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {

@@ -1,7 +1,9 @@
 // Made by `make generate` from the definitions in palette-client.
 
 import type { Many } from '../calls.js';
-import type { ProfileOptions } from './cluster_profile.js';
+import type { ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfile, ClusterProfileTemplate, ClusterProfileVersion, ProfileOptions } from './cluster_profile.js';
+import type { TemplateProfile } from './cluster_template.js';
 import type { Metadata } from './metadata.js';
 import type { Pack } from './pack.js';
 
@@ -56,7 +58,7 @@ export interface Repave {
 /** A proposed set of profiles to check for a repave. Mirrors `v1SpectroClusterPacksEntity`. */
 export interface RepaveCheck {
   /** The proposed profiles, with their cluster-specific values. */
-  profiles?: Many<ProfileOptions> | undefined;
+  profiles?: Many<ProfileOptions | string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -5,6 +5,7 @@ import type { Scope } from './cluster_profile.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Project } from './project.js';
 import type { TagFilterSummary } from './tag_filter.js';
+import type { ProjectWorkspaceRoles } from './workspace_role.js';
 
 /**
  * Whether a role is built in or user-defined. Mirrors `v1RoleSpec.type`.
@@ -72,7 +73,7 @@ export interface ResourceRolesOptions {
   /** The UIDs of the tag filters that select the resources. */
   filter_uids?: Many<string | Pick<TagFilterSummary, 'metadata'>> | undefined;
   /** The UIDs of the projects that the roles apply to. */
-  project_uids?: Many<string | Pick<Project, 'metadata'>> | undefined;
+  project_uids?: Many<string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles> | undefined;
   /** The UIDs of the roles to assign for the matching resources. */
   roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -148,7 +149,7 @@ export interface RoleStatus {
 /** The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`. */
 export interface RolesInProject {
   /** The UID of the project in which the roles apply. */
-  project_uid: string | Pick<Project, 'metadata'>;
+  project_uid: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles;
   /** The UIDs of the roles to assign in the project. */
   roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

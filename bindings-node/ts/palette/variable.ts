@@ -2,7 +2,9 @@
 
 import type { Many } from '../calls.js';
 import type { AttachedProfile } from './attached_profile.js';
-import type { Variable } from './cluster_profile.js';
+import type { ProfileSummary } from './cluster_overview.js';
+import type { ClusterProfileTemplate, ClusterProfileVersion, Variable } from './cluster_profile.js';
+import type { TemplateProfile } from './cluster_template.js';
 
 /**
  * The data type of a profile variable. Mirrors `v1VariableFormat`.
@@ -85,7 +87,7 @@ export interface ClusterVariables {
 /** Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`. */
 export interface ProfileValuesOptions {
   /** The UID of the cluster profile that defines the variables. */
-  profile_uid: string | Pick<AttachedProfile, 'metadata'>;
+  profile_uid: string | Pick<AttachedProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /** The variables and the values to set. */
   variables?: Many<Variable> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

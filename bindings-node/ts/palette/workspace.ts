@@ -3,10 +3,12 @@
 import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Cluster } from './cluster.js';
 import type { RbacOptions } from './cluster_options.js';
+import type { TemplateClusterName } from './cluster_template.js';
 import type { Metadata, MetadataOptions, Reference } from './metadata.js';
 import type { GpuLimit, NamespaceResources } from './namespace.js';
 import type { Rbac } from './rbac.js';
 import type { WorkspaceBackupConfig, WorkspaceBackupPolicy, WorkspaceBackups } from './workspace_backup.js';
+import type { WorkspaceRoles } from './workspace_role.js';
 
 /** The allocated and used amounts of one resource. Mirrors `v1DashboardWorkspaceResourceAllocation`. */
 export interface AllocatedResource {
@@ -19,7 +21,7 @@ export interface AllocatedResource {
 /** The desired clusters, namespaces and quotas of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`. */
 export interface UpdateWorkspace {
   /** The complete list of clusters. An empty list removes all clusters from the workspace. */
-  clusters?: Many<WorkspaceClusterOptions> | undefined;
+  clusters?: Many<WorkspaceClusterOptions | string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster> | undefined;
   /** The complete list of namespaces. An empty list removes all namespaces from the workspace. */
   namespaces?: Many<WorkspaceNamespaceOptions> | undefined;
   /** Maximum number of CPU cores for all namespaces combined. Default: no limit. */
@@ -67,7 +69,7 @@ export interface WorkspaceCluster {
 /** The resource quota of a namespace on one cluster. Mirrors `v1ClusterResourceAllocation`. */
 export interface WorkspaceClusterLimits {
   /** The UID of the cluster that the resource limits apply to. */
-  uid: string | Pick<Cluster, 'metadata'>;
+  uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster;
   /** Maximum number of CPU cores to use in this cluster. */
   cpu_cores?: number | undefined;
   /** Maximum memory to use in this cluster, in MiB. */
@@ -81,7 +83,7 @@ export interface WorkspaceClusterLimits {
 /** A cluster of a workspace. Mirrors `v1WorkspaceClusterRef`. */
 export interface WorkspaceClusterOptions {
   /** The UID of a cluster in the workspace. */
-  uid: string | Pick<Cluster, 'metadata'>;
+  uid: string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster;
   /** The name of a cluster in the workspace. */
   name?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -171,7 +173,7 @@ export interface WorkspaceOptions {
   /** The name of the workspace. */
   name: string;
   /** The clusters in the workspace. */
-  clusters?: Many<WorkspaceClusterOptions> | undefined;
+  clusters?: Many<WorkspaceClusterOptions | string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster> | undefined;
   /** The namespaces in the workspace. */
   namespaces?: Many<WorkspaceNamespaceOptions> | undefined;
   /** The workspace's Kubernetes role bindings. */
@@ -283,7 +285,7 @@ export interface WorkspaceUsage {
 /** Manages the workspaces of a project. */
 export class Workspaces extends Calls {
   /** Gets a workspace's backup schedule and backups. Returns `null` if the workspace has never had a backup. */
-  async backups(uid: string | Pick<Workspace, 'metadata'>, call?: CallOptions): Promise<WorkspaceBackups | null> {
+  async backups(uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles, call?: CallOptions): Promise<WorkspaceBackups | null> {
     return this._value('Workspaces.backups', { uid }, {}, call);
   }
 
@@ -293,7 +295,7 @@ export class Workspaces extends Calls {
    * To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
    */
   async setBackupPolicy(
-    uid: string | Pick<Workspace, 'metadata'>,
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
     policy: AnyCase<WorkspaceBackupPolicy> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
@@ -327,7 +329,7 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async get(uid: string | Pick<Workspace, 'metadata'>, call?: CallOptions): Promise<Workspace> {
+  async get(uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles, call?: CallOptions): Promise<Workspace> {
     return this._value('Workspaces.get', { uid }, {}, call);
   }
 
@@ -351,7 +353,11 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async update(uid: string | Pick<Workspace, 'metadata'>, options?: AnyCase<UpdateWorkspace> & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
+    options?: AnyCase<UpdateWorkspace> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Workspaces.update', { uid }, options, call);
   }
 
@@ -364,7 +370,11 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async updateMetadata(uid: string | Pick<Workspace, 'metadata'>, options: MetadataOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateMetadata(
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
+    options: MetadataOptions & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Workspaces.update_metadata', { uid }, options, call);
   }
 
@@ -375,7 +385,7 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async delete(uid: string | Pick<Workspace, 'metadata'>, call?: CallOptions): Promise<void> {
+  async delete(uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles, call?: CallOptions): Promise<void> {
     await this._value('Workspaces.delete', { uid }, {}, call);
   }
 
@@ -386,7 +396,11 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async createRbac(uid: string | Pick<Workspace, 'metadata'>, options?: AnyCase<RbacOptions> & CallOptions, call?: CallOptions): Promise<string> {
+  async createRbac(
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
+    options?: AnyCase<RbacOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<string> {
     return this._value('Workspaces.create_rbac', { uid }, options, call);
   }
 
@@ -400,7 +414,7 @@ export class Workspaces extends Calls {
    * @throws `NOT_FOUND` if there is no such workspace.
    */
   async updateRbac(
-    uid: string | Pick<Workspace, 'metadata'>,
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
     rbac: string | Pick<Rbac, 'metadata'>,
     options?: AnyCase<RbacOptions> & CallOptions,
     call?: CallOptions,
@@ -415,7 +429,11 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async deleteRbac(uid: string | Pick<Workspace, 'metadata'>, rbac: string | Pick<Rbac, 'metadata'>, call?: CallOptions): Promise<void> {
+  async deleteRbac(
+    uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
+    rbac: string | Pick<Rbac, 'metadata'>,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Workspaces.delete_rbac', { uid, rbac }, {}, call);
   }
 }

@@ -3,9 +3,11 @@
 import type { Many } from '../calls.js';
 import type { Backup, BackupConfig } from './backup.js';
 import type { Cluster } from './cluster.js';
+import type { TemplateClusterName } from './cluster_template.js';
 import type { Actor } from './feature.js';
 import type { Metadata } from './metadata.js';
 import type { BackupPolicy, ClusterResourceMode } from './policy.js';
+import type { WorkspaceCluster } from './workspace.js';
 
 /** The backup settings of a workspace and the clusters that they apply to. Mirrors `v1WorkspaceBackupConfig`. */
 export interface WorkspaceBackupConfig {
@@ -41,7 +43,7 @@ export interface WorkspaceBackupPolicy {
   /** The schedule and content of the backups. */
   backup: BackupPolicy;
   /** The UIDs of the clusters to back up. */
-  clusters?: Many<string | Pick<Cluster, 'metadata'>> | undefined;
+  clusters?: Many<string | Pick<Cluster, 'metadata'> | TemplateClusterName | WorkspaceCluster> | undefined;
   /** Whether to back up all clusters in the workspace. Default: true if `clusters` is empty. */
   all_clusters?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

@@ -18,7 +18,7 @@ export interface ProjectWorkspaceRoles {
 /** The desired roles of a user or team in one workspace. Mirrors `v1WorkspaceRolesPatch`. */
 export interface RolesInWorkspace {
   /** The UID of the workspace in which the roles apply. */
-  uid: string | Pick<Workspace, 'metadata'>;
+  uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles;
   /** The UIDs of the roles to assign in the workspace. */
   roles?: Many<string | Pick<Role, 'metadata'>> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */

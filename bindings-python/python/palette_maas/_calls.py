@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Callable, ClassVar, NoReturn, Protocol, T
 from . import _native, errors
 from ._listing import instance_dir
 from ._mocking import MarksOnInspection, mark_awaitable, returns
+from ._near import missing
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -67,6 +68,7 @@ def _checking(
             # Error reporters show local variables and detect secrets only by name, so clear the arguments.
             if error.__traceback__ and error.__traceback__.tb_next is None:
                 _suggest_other_method(error, arguments, method.__name__)
+                _explain_replacement(error, method)
             arguments, named = (), {}
             _clear_locals(error.__traceback__)
             raise
@@ -101,6 +103,16 @@ def _suggest_other_method(error: BaseException, arguments: tuple[Any, ...], call
             error.args = (f"{error}; for a single object, use {line}",)
 
 
+def _explain_replacement(error: BaseException, method: Callable[..., Any]) -> None:
+    """Python itself reports a missing argument. Adding just that argument would reset all other settings."""
+    if isinstance(error, TypeError) and _is_of_palette(method) and (hint := _native.replacement_hint(method.__qualname__)):
+        error.args = (f"{error}; {hint}",)
+
+
+def _is_of_palette(member: object) -> bool:
+    return member.__module__.startswith("palette_maas.palette.")
+
+
 def _clear_locals(traceback: TracebackType | None) -> None:
     """Clears the local variables in this package's traceback frames. Frames of user callbacks are unchanged."""
     while traceback is not None:
@@ -120,18 +132,6 @@ def _refuse_unset(decisive: tuple[str, ...], given: dict[str, Any], unless: str 
             )
 
 
-def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> AttributeError:
-    """Builds the `AttributeError` for an unknown attribute, with the correct call if there is one."""
-    message = f"{type(of).__name__!r} object has no attribute {name!r}"
-    if not name.startswith("_") and (line := elsewhere()):
-        return AttributeError(f"{message}; use {line}")
-    # For `power_state`, Python's own suggestion would be `power_cycle` instead of `query_power_state`.
-    longer = [known for known in dir(type(of)) if known.endswith(f"_{name}") and not known.startswith("_")]
-    if len(longer) == 1:
-        return AttributeError(f"{message}; did you mean {longer[0]!r}?")
-    return AttributeError(message, name=name, obj=of)
-
-
 class Calls:
     """Base class for a group of API methods."""
 
@@ -148,7 +148,14 @@ class Calls:
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown methods.
 
         def __getattr__(self, name: str) -> Any:
-            raise missing(self, name, lambda: self._client and self._client.elsewhere(type(self).__name__, name))
+            raise missing(self, name, lambda: self._find_advice(name))
+
+    def _find_advice(self, name: str) -> str | None:
+        cls = type(self)
+        if _is_of_palette(cls) and (advice := _native.advice_for_method(cls.__name__, name)):
+            return advice
+        line = self._client and self._client.elsewhere(cls.__name__, name)
+        return f"use {line}" if line else None
 
 
 class Handle(Calls):

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from . import errors
 from ._mocking import Collection, apply_marks, is_sdk_class, returns
-from ._native import Client, ResponseLog
+from ._native import Client, ResponseLog, advice_for_method
+from ._near import missing
 from ._typing import Self
 
 
@@ -25,6 +26,10 @@ class _Connected:
                     setattr(cls, name, Collection(member.fget))
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
+
+        def __getattr__(self, name: str) -> object:
+            is_palette = type(self).__module__.startswith("palette_maas.palette.")
+            raise missing(self, name, lambda: advice_for_method("Client", name) if is_palette else None)
 
         def __setattr__(self, name: str, value: object) -> None:
             is_new = is_sdk_class(self) and not hasattr(type(self), name)

@@ -106,7 +106,7 @@ class Data(dict[str, Any]):
             elif name.removesuffix("_") not in (known := _hints(type(self))):
                 near = difflib.get_close_matches(name, known, n=1)
                 hint = f"; did you mean {near[0]!r}?" if near else ""
-                raise AttributeError(f"{type(self).__name__} has no field {name!r}{hint}", name=name, obj=self)
+                raise AttributeError(f"{type(self).__name__} has no field {name!r}{hint}", name=name, obj=None)
             else:
                 self[name.removesuffix("_")] = value
 

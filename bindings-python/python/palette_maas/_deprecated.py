@@ -1,4 +1,4 @@
-"""A decorator that makes editors show a name as deprecated. It has no effect at run time, and gives no warning."""
+"""A decorator that makes editors show a name as deprecated. It gives no warning at run time."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING, TypeVar
@@ -11,5 +11,10 @@ if TYPE_CHECKING:
     from typing_extensions import deprecated
 else:
 
-    def deprecated(_message: str) -> Callable[[T], T]:
-        return lambda function: function
+    def deprecated(message: str) -> Callable[[T], T]:
+        def mark(function: T) -> T:
+            # The attribute of PEP 702. Hints and the reference omit the names that have it.
+            function.__deprecated__ = message
+            return function
+
+        return mark

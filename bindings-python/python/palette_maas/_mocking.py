@@ -9,6 +9,9 @@ from collections.abc import Callable
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
+from ._native import advice_for_method
+from ._near import missing
+
 _unmarked: list[Any] = []
 
 
@@ -72,6 +75,9 @@ class Patchable:
                     setattr(cls, name, _awaitable_copy(method))
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
+
+        def __getattr__(self, name: str) -> object:
+            raise missing(self, name, lambda: advice_for_method("Driver", name))
 
         def __setattr__(self, name: str, value: object) -> None:
             if is_sdk_class(self) and not name.startswith("_") and not hasattr(type(self), name):

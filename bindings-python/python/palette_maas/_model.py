@@ -9,11 +9,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from . import _native
-from ._calls import missing
+from ._near import missing
+from ._summary import summarize
 
-# The fields that `repr` shows: the first title that the model has, and its state.
-TITLES = ("hostname", "name", "username", "cidr", "version")
-STATES = ("status", "state")
 # The models that are a verdict, with the field that is their truth value.
 VERDICTS = {"DeployCheck": "deployable", "Outcome": "done"}
 
@@ -36,7 +34,7 @@ class Model(_native.Model):
     __slots__ = ()
 
     def __repr__(self) -> str:
-        return f"{type(self).__name__}({', '.join(self._shown())})"
+        return f"{type(self).__name__}({', '.join(summarize(self))})"
 
     def __str__(self) -> str:
         name = self._name()
@@ -44,24 +42,6 @@ class Model(_native.Model):
 
     def __format__(self, spec: str) -> str:
         return format(str(self), spec)
-
-    def _shown(self) -> list[str]:
-        """Returns the identifying fields and the state to show in `repr`."""
-        names = set(self._names())
-        within = self["metadata"] if "metadata" in names else self
-        titles = (within[name] for name in TITLES if name in within)
-        shown = [repr(title) for title in titles if isinstance(title, str) and title][:1]
-        if not shown:
-            plain = ((name, self[name]) for name in self._names() if name not in self._sensitive_names())
-            return [f"{name}={value!r}" for name, value in plain if isinstance(value, (str, int)) and value != ""][:3]
-        for name in STATES:
-            if name in names:
-                state = self[name]
-                if isinstance(state, Model) and "state" in state:
-                    state = state["state"]
-                if isinstance(state, (str, int)) and state != "":
-                    shown.append(str(state))
-        return shown
 
     if not typing.TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
 
@@ -76,7 +56,7 @@ class Model(_native.Model):
             return model
 
         def __getattr__(self, name: str) -> Any:
-            raise missing(self, name, lambda: self._elsewhere(name))
+            raise missing(self, name, lambda: self._advice(name))
 
     def __getitem__(self, name: str) -> Any:
         if name in self._names() or self._is_accessor(name):

@@ -21,6 +21,15 @@ KEEP: Any
 def unknown(name: str, known: builtins.list[str], method: str = "") -> NoReturn:
     """Raises `InvalidInputError` for an unknown argument name, and suggests the closest known name."""
 
+def advice_for_method(class_name: str, name: str) -> str | None:
+    """Returns what to use instead of a method that users commonly guess on a Palette class or a driver."""
+
+def replacement_hint(method: str) -> str | None:
+    """Returns what to tell a caller who has omitted an argument, if the Palette method replaces a whole object."""
+
+def suggest_by_spelling(name: str, known: builtins.list[str]) -> str | None:
+    """Returns the harmless name that is most like `name`, if any is close enough."""
+
 def node_pool_options(pool: Model) -> Any:
     """Returns the update options that match a Palette node pool's current settings."""
 
@@ -78,7 +87,7 @@ class Model:
     def _names(self) -> builtins.list[str]: ...
     def _sensitive_names(self) -> builtins.list[str]: ...
     def _name(self) -> str | None: ...
-    def _elsewhere(self, function: str) -> str | None: ...
+    def _advice(self, name: str) -> str | None: ...
     @property
     def extra(self) -> dict[str, Any]:
         """Response fields that this version of the package does not recognize, unchanged."""
@@ -478,6 +487,7 @@ class TestbedClock:
 def validate(desired: object) -> Any:
     """Validates a desired state on its own, without the observed state, and returns any errors and warnings."""
 
+@deprecated("Use `validate()`.")
 def validate_json(desired: str) -> str:
     """Validates a desired state as `validate` does, but takes JSON text and returns canonical JSON."""
 
@@ -488,12 +498,14 @@ def admit(request: object, world: object) -> Any:
         RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related data.
     """
 
+@deprecated("Use `admit()`.")
 def admit_json(request: str, world: str) -> str:
     """Checks whether a request is allowed as `admit` does, but takes JSON text and returns canonical JSON."""
 
 def decide(world: object) -> Any:
     """Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again."""
 
+@deprecated("Use `decide()`.")
 def decide_json(world: str) -> str:
     """Returns a cluster's next actions as `decide` does, but takes JSON text and returns canonical JSON."""
 
@@ -503,18 +515,21 @@ def preview(world: object, request: object = ..., options: object = ...) -> Any:
     If you omit the request, returns the plan for the changes that are already in progress.
     """
 
+@deprecated("Use `preview()`.")
 def preview_json(world: str, request: str | None = ..., options: str | None = ...) -> str:
     """Returns the plan for a request as `preview` does, but takes JSON text and returns canonical JSON."""
 
 def plan_network(input: object) -> Any:
     """Calculates how many IP addresses are needed, and finds overlapping address ranges."""
 
+@deprecated("Use `plan_network()`.")
 def plan_network_json(input: str) -> str:
     """Calculates the IP addresses needed as `plan_network` does, but takes JSON text and returns canonical JSON."""
 
 def rebuilds(before: object, after: object) -> Any:
     """Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool."""
 
+@deprecated("Use `rebuilds()`.")
 def rebuilds_json(before: str, after: str) -> str:
     """Reports whether a change replaces nodes as `rebuilds` does, but takes JSON text and returns canonical JSON."""
 

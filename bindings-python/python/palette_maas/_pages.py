@@ -25,14 +25,14 @@ class _Asked(Generic[T]):
         self.unreadable = []
         _register_with_fastapi()
 
-    def __repr__(self) -> str:
-        return f"<{type(self).__name__} of {self._name}>"
-
 
 class Pages(_Asked[T]):
     """A paginated list. A `for` loop fetches the pages as needed. Each new loop starts from the first page."""
 
     __slots__ = ()
+
+    def __repr__(self) -> str:
+        return f"<Pages of {self._name}: read them with `for` or `list()`>"
 
     def __iter__(self) -> Iterator[T]:
         pages = self._client.pages(self._name, self._arguments, self._timeout)
@@ -70,6 +70,9 @@ class AsyncPages(_Asked[T]):
     """A paginated list. Use `async for` to fetch the pages as needed, or `await` to fetch all items."""
 
     __slots__ = ()
+
+    def __repr__(self) -> str:
+        return f"<AsyncPages of {self._name}: read them with `async for` or `await`>"
 
     async def __aiter__(self) -> AsyncIterator[T]:
         pages = self._client.pages(self._name, self._arguments, self._timeout)

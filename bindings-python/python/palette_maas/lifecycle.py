@@ -9,9 +9,6 @@ print(lifecycle.can_delete("provisioning"))
 
 Each function takes plain values (dicts, lists, strings and integers). It returns dicts whose keys are also attributes,
 as in `plan.steps[0].actions`. The types are in `palette_maas.lifecycle_types`.
-
-The `_json` variants take and return JSON text. Their output is canonical: equal values produce
-identical bytes in every language.
 """
 
 from __future__ import annotations

@@ -2061,7 +2061,7 @@ class Machine(TypedDict):
     """Whether the machine is locked in MAAS. The engine never changes a locked machine."""
     mem_mib: NotRequired[int]
     """Memory of the machine, in MiB."""
-    owner: NotRequired[Owner | None]
+    owner: NotRequired[Owner | Mapping[str, Any] | None]
     """The cluster, pool and node that use the machine, as recorded in its MAAS agent name and workload annotations.
     This is not the MAAS user who owns it.
     """

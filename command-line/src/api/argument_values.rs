@@ -13,7 +13,7 @@ use sdk_transport::redact::MASK;
 use sdk_transport::{Error, input};
 use serde_json::{Map, Value, json};
 
-use crate::api::file_arguments;
+use crate::api::{file_arguments, node_pool_file};
 use crate::input::argument_masking::mask_value_of_invalid_argument;
 
 /// Maximum size of a file whose bytes are sent unchanged. Images are streamed and have no limit.
@@ -369,6 +369,9 @@ pub(crate) fn read_options_file(
             "{file} must contain a mapping of option names to values"
         )));
     };
+    let options = node_pool_file::to_options(options, arguments)
+        .map_err(|error| error.with_evidence("file", file))?;
+
     let mut given = Map::new();
     // `extra` holds the fields that this version does not know, and is usually empty.
     let is_set =

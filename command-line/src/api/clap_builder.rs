@@ -21,7 +21,7 @@ pub(super) const IGNORE_NOT_FOUND: &str = "ignore-not-found";
 
 /// A call definition, with the class and the keys of its resource.
 pub(crate) struct ApiCommand {
-    pub(super) class: &'static str,
+    pub(crate) class: &'static str,
     pub(super) noun: &'static str,
     pub(crate) keys: &'static [Field],
     pub(crate) call: &'static Definition,
@@ -144,7 +144,7 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     }
     let mut command = Command::new(known.call.function.replace('_', "-"))
         .about(summary)
-        .hide(is_former_name(known.call.function))
+        .hide(known.call.superseded_by().is_some())
         .after_help(help_examples::for_call(client, resource, known));
     if !description.is_empty() {
         command = command
@@ -266,7 +266,7 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
             .help_heading("Output options");
         command = command.arg(match option.get_id().as_str() {
             "output" => option.help(formats).hide(has_no_format),
-            "sort_by" => option.hide(!is_list || api_response::is_streaming_call(call)),
+            "sort_by" => option.hide(!is_list || call.is_endless()),
             "no_headers" => option.hide(!is_table),
             "without_maas" => option.hide(true),
             SHOW_SECRETS => option.hide(!can_contain_secrets(response, 0)),

@@ -140,7 +140,7 @@ const EXAMPLE_OBJECTS: &[(&str, &str)] = &[
     ("BlockDevice", "sdb"),
     ("BootResource", "ubuntu/jammy"),
     ("CloudAccount", "maas"),
-    ("CloudConfig", "$CLOUD_CONFIG_UID"),
+    ("CloudConfig", "edge-lab"),
     ("Cluster", "edge-lab"),
     ("ClusterProfile", "maas-infra"),
     ("Controller", "rack01"),

@@ -14,6 +14,7 @@ const EXAMPLE_OPTIONS: &[(&str, &str)] = &[
     ("BootSourceSelections.create", "--os ubuntu --release noble --arches amd64"),
     ("BootSources.create", "--keyring-filename /usr/share/keyrings/ubuntu-cloudimage-keyring.gpg"),
     ("CacheSets.create", "--cache-device sdb"),
+    ("ClusterHandle.update_node_pool", "--update-strategy contract_first"),
     ("Discoveries.clear", "--all"),
     ("Discoveries.scan", "--cidr 10.20.0.0/24"),
     ("DnsResources.create", "--ip-addresses 10.20.0.15"),

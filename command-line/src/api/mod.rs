@@ -17,12 +17,14 @@ mod help_summary;
 mod image_upload;
 mod maas_cli_syntax;
 pub(crate) mod machine_display_names;
+mod node_pool_file;
 mod normalize_args;
 mod object_events;
 mod partial_failure;
 mod pending_change;
 mod power_cut;
 mod removed_settings;
+mod unpublished_changes;
 
 use std::ffi::OsString;
 
@@ -268,6 +270,7 @@ async fn execute_api_call<A: Api>(
                 let value: Value = serde_json::from_str(&text)
                     .map_err(|error| Error::decode(error.to_string()))?;
                 failed.extend(request.find_partial_failures(&value));
+                unpublished_changes::warn(&entry.definition, &text);
                 if let Some(before) = &replaced
                     && let Some(after) = read_replaced_value(&client, name, given.values()).await
                 {
@@ -484,7 +487,7 @@ impl ApiCall {
             input_files: list_input_files(known, matches),
             global_args: parse_global_args(known, matches),
             ignores_not_found: is_delete_call(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
-            is_streaming: api_response::is_streaming_call(known.call),
+            is_streaming: known.call.is_endless(),
             deletion_prompt: DeletionPrompt::from_matches(known, matches),
             is_shortcut: false,
             cluster_events: None,

@@ -80,7 +80,7 @@ const NODE_RESOURCES: [&str; 10] = [
 ];
 
 /// Words that are never completed, because the longer call would disrupt something else than they say.
-const NEVER_COMPLETED: [&str; 7] = [
+const NEVER_COMPLETED: [&str; 8] = [
     "apply_profile",
     "delete_node",
     "force",
@@ -88,6 +88,7 @@ const NEVER_COMPLETED: [&str; 7] = [
     "replace_namespace",
     "scale_node",
     "set_os",
+    "update_node",
 ];
 
 /// An error in the arguments of an API command.

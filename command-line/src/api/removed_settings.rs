@@ -1,53 +1,8 @@
 //! Names the settings that a call has removed because it replaces a whole Palette object.
 
+use palette_client::replacing::find_reader;
 use sdk_transport::definition::{Answer, Api, CallArgs, find, invoke};
 use serde_json::{Map, Value};
-
-/// The calls that read a value under another name than the call that replaces it.
-const READERS: [(&str, &str); 5] = [
-    ("ClusterHandle.set_backup_policy", "backups"),
-    ("ClusterHandle.set_scan_policy", "scan_schedule"),
-    ("Projects.set_remediation", "cluster_settings"),
-    ("TenantSettings.set_remediation", "clusters"),
-    ("Workspaces.set_backup_policy", "backups"),
-];
-
-fn replaces(name: &str) -> bool {
-    palette_client::REPLACING_CALLS
-        .iter()
-        .any(|calls| calls.contains(&name))
-}
-
-/// Returns the call that reads what the call `name` replaces, with no further argument.
-fn find_reader<A: Api>(name: &str) -> Option<String> {
-    let call = &find::<A>(name).ok()?.1.definition;
-    let (class, function) = name.split_once('.').filter(|_| replaces(name))?;
-    let part = function.split_once('_').map_or("", |(_, part)| part);
-    let part = READERS
-        .iter()
-        .find(|(written, _)| *written == name)
-        .map_or(part, |(_, read)| read);
-
-    let has_arguments = |reader: &String| {
-        find::<A>(reader).is_ok_and(|(_, entry)| {
-            let mut arguments = entry.definition.fields();
-            entry.definition.public
-                && arguments.all(|needed| {
-                    needed.kind.required().1 || call.fields().any(|field| field.name == needed.name)
-                })
-        })
-    };
-    [
-        part,
-        &format!("{part}s"),
-        &format!("get_{part}"),
-        "get",
-        "list",
-    ]
-    .into_iter()
-    .map(|reader| format!("{class}.{reader}"))
-    .find(has_arguments)
-}
 
 /// Reads what the call `name` replaces. Returns `None` for any other call, or if the read fails.
 pub(super) async fn read_replaced_value<A: Api>(
@@ -55,7 +10,7 @@ pub(super) async fn read_replaced_value<A: Api>(
     name: &str,
     given: &Map<String, Value>,
 ) -> Option<Value> {
-    let reader = find_reader::<A>(name)?;
+    let reader = find_reader(name)?;
     let (keys, entry) = find::<A>(&reader).ok()?;
     let mut arguments = given.clone();
     arguments.retain(|name, _| {
@@ -126,14 +81,15 @@ fn is_set(value: &Value) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use palette_client::{CALLS, Client};
+    use palette_client::{CALLS, replacing::replaces};
     use sdk_transport::definition::Type;
 
     use super::*;
 
     /// Palette merges the entries that these calls send, or the client reads the object first.
-    const KEEPING: [&str; 10] = [
+    const KEEPING: [&str; 11] = [
         "ClusterHandle.update",
+        "ClusterHandle.update_node_pool",
         "ClusterHandle.update_packs",
         "ClusterHandle.update_profiles",
         "ClusterHandle.update_variables",
@@ -169,7 +125,7 @@ mod tests {
                             .as_ref()
                             .is_none_or(|operation| operation.method != "PUT")
                 } else {
-                    find_reader::<Client>(&name).is_some() && call.doc.contains("To keep a value")
+                    find_reader(&name).is_some() && call.doc.contains("To keep a value")
                 };
                 wrong.extend((!is_right).then_some(name));
                 count += 1;

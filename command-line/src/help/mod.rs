@@ -2,6 +2,7 @@
 //!
 //! The text is in the clap definitions. The `maas` and `palette` commands build their own pages in [`crate::api`].
 
+mod guessed_commands;
 pub(crate) mod usage_error;
 
 use std::fmt::Write;

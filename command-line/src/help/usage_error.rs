@@ -5,8 +5,9 @@ use std::ffi::OsString;
 use clap::Command;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use sdk_transport::Report;
+use sdk_transport::definition::method_hints::is_disruptive_name;
 
-use super::{PLAN_FORMATS, output_formats};
+use super::{PLAN_FORMATS, guessed_commands, output_formats};
 use crate::api::aliases::positional_indices;
 use crate::commands::completion::build_full_command_tree;
 use crate::input::argument_masking::{format_masked_usage_error, mask_registered_secrets};
@@ -44,17 +45,21 @@ fn build_report(error: &clap::Error, words: &[OsString]) -> Report {
     let usage = command.render_usage().to_string();
 
     let values = possible_values(error, &name);
-    let hint = suggest_correction(error, &values).unwrap_or_else(|| {
-        if !values.is_empty() {
-            return "pass one of the possible values".to_owned();
-        }
-        let listed = if command.has_subcommands() {
-            "commands"
-        } else {
-            "options"
-        };
-        format!("run `{name} --help` to list the {listed}")
-    });
+    let advice =
+        guessed_commands::find_hint(error, &Vec::from_iter(name.split(' ').skip(1)), words);
+    let hint = advice
+        .or_else(|| suggest_correction(error, &values))
+        .unwrap_or_else(|| {
+            if !values.is_empty() {
+                return "pass one of the possible values".to_owned();
+            }
+            let listed = if command.has_subcommands() {
+                "commands"
+            } else {
+                "options"
+            };
+            format!("run `{name} --help` to list the {listed}")
+        });
 
     Report::error("", extract_message(&text))
         .with_evidence("possible values", values.join(", "))
@@ -111,15 +116,18 @@ fn possible_values(error: &clap::Error, command_name: &str) -> Vec<String> {
 
 /// Suggests a similar name. If the error lists possible `values`, only those are suggested.
 fn suggest_correction(error: &clap::Error, values: &[String]) -> Option<String> {
-    let kinds = [
-        ContextKind::SuggestedSubcommand,
-        ContextKind::SuggestedArg,
-        ContextKind::SuggestedValue,
-    ];
-    // clap puts the closest match last.
-    let similar = kinds
+    // clap puts the closest match last. If that one is disruptive, the others are wrong guesses.
+    let mut commands = context_values(error, ContextKind::SuggestedSubcommand);
+    if commands.last().is_some_and(|name| is_disruptive_name(name)) {
+        return None;
+    }
+    commands.retain(|name| !is_disruptive_name(name));
+
+    let others = [ContextKind::SuggestedArg, ContextKind::SuggestedValue]
+        .map(|kind| context_values(error, kind));
+    let similar = commands
         .into_iter()
-        .flat_map(|kind| context_values(error, kind))
+        .chain(others.concat())
         .filter(|name| values.is_empty() || values.contains(name))
         .rev();
     let similar: Vec<String> = similar.take(2).map(|name| format!("`{name}`")).collect();

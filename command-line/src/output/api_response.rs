@@ -52,7 +52,7 @@ impl<'a> ResponsePrinter<'a> {
             },
         };
 
-        let is_streaming = is_streaming_call(call);
+        let is_streaming = call.is_endless();
         let mut default_columns = columns::default_columns(&row)?;
         if let Some(extra_column) = extra_column {
             default_columns.extend(columns::parse_column_specs(extra_column)?);
@@ -329,11 +329,6 @@ pub(crate) fn returns_list(call: &Definition) -> bool {
     let kind = call.answer.required().0;
     matches!(kind, Type::List(_) | Type::Elements(_) | Type::Pages(_))
         || paginated_items_field(kind).is_some()
-}
-
-/// Whether a call runs until it is stopped.
-pub(crate) fn is_streaming_call(call: &Definition) -> bool {
-    ["watch", "follow_events"].contains(&call.function)
 }
 
 /// The fields that are needed to report partial failures, even if no column shows them.

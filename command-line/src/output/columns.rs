@@ -325,7 +325,7 @@ const PALETTE_COLUMNS: &[(&str, &str)] = &[
     ),
     (
         "NodeCertificates",
-        "NAME:.name,AUTHORITIES:.authorities.name,EXPIRY:.authorities.expiry",
+        "NAME:.name,AUTHORITIES:.authorities.name,EXPIRY:.authorities.certificates.expiry as earliest,+AUTHORITY-EXPIRY:.authorities.expiry",
     ),
     (
         "NodePool",
@@ -440,6 +440,8 @@ pub(crate) struct Column {
     pub(crate) title: String,
     pub(crate) path: FieldPath,
     pub(crate) unit: Option<Unit>,
+    /// Whether the cell has only the first of several times.
+    pub(crate) is_earliest: bool,
     /// Whether the default table omits this column.
     pub(crate) is_wide: bool,
 }
@@ -465,6 +467,9 @@ fn parse_column(text: &str) -> Result<Column, Error> {
         Some(text) => (true, text),
         None => (false, text),
     };
+    let (is_earliest, text) = text
+        .strip_suffix(" as earliest")
+        .map_or((false, text), |text| (true, text));
     let (text, unit) = match text.rsplit_once(" as ") {
         Some((text, "bytes")) => (text, Some(Unit::Bytes)),
         Some((text, "mb")) => (text, Some(Unit::Megabytes)),
@@ -476,6 +481,7 @@ fn parse_column(text: &str) -> Result<Column, Error> {
         title,
         path: FieldPath::parse(path)?,
         unit,
+        is_earliest,
         is_wide,
     })
 }

@@ -147,7 +147,13 @@ impl TableWriter {
     }
 
     fn format_cell(&self, column: &Column, row: &Value) -> String {
-        let found = column.path.find(row);
+        let mut found = column.path.find(row);
+        if column.is_earliest {
+            let times = found
+                .into_iter()
+                .filter_map(|time| Some((time.as_str()?.parse::<jiff::Timestamp>().ok()?, time)));
+            found = Vec::from_iter(times.min_by_key(|(time, _)| *time).map(|(_, time)| time));
+        }
         let cells = found.into_iter().map(|value| match column.unit {
             Some(unit) if self.format != Format::Csv => format_byte_size(value, unit),
             _ => format_json_as_cell(value),
@@ -170,11 +176,14 @@ impl TableWriter {
 fn parse_custom_columns(text: &str, defaults: &[Column], row: &Type) -> Result<Vec<Column>, Error> {
     let chosen = columns::split_column_specs(text).into_iter().map(|text| {
         let (title, path) = columns::split_title_and_path(text);
-        let Column { path, .. } = find_column(path, defaults.iter(), row)?;
+        let Column {
+            path, is_earliest, ..
+        } = find_column(path, defaults.iter(), row)?;
         Ok(Column {
             title,
             path,
             unit: None,
+            is_earliest,
             is_wide: false,
         })
     });
@@ -195,6 +204,7 @@ fn find_column<'a>(
         title: name.to_owned(),
         path,
         unit: None,
+        is_earliest: false,
         is_wide: false,
     })
 }

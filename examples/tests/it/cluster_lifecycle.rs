@@ -125,9 +125,9 @@ fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
     let traces = lossy_utf8(&output.stderr);
     for step in ["(workers): ready", "operation ended result=\"ok\""] {
         assert!(
-            traces
-                .lines()
-                .any(|it| it.contains("operation{action=\"apply\"}") && it.contains(step)),
+            traces.lines().any(|it| it
+                .contains("operation{action=\"apply\" document=\"edge-lab\"}")
+                && it.contains(step)),
             "{traces}"
         );
     }

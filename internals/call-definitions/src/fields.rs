@@ -396,6 +396,16 @@ fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]
         }
     });
 
+    let uid = (key == Some("metadata/uid")).then(|| {
+        quote! {
+            impl From<&#ident> for String {
+                fn from(object: &#ident) -> Self {
+                    object.metadata.uid.clone()
+                }
+            }
+        }
+    });
+
     let number = key.and_then(|_| find("id", "i64")).map(|field| {
         quote! {
             impl From<&#ident> for ::sdk_transport::definition::Key {
@@ -406,13 +416,14 @@ fn key_conversions(ident: &syn::Ident, key: Option<&str>, fields: &[ParsedField]
         }
     });
 
-    quote! { #name #number }
+    quote! { #name #uid #number }
 }
 
 /// The arguments of `#[options(…)]`.
 struct OptionsArgs {
     filter: bool,
     finish: Option<Path>,
+    reference: Option<LitStr>,
     new: bool,
 }
 
@@ -421,6 +432,7 @@ impl Parse for OptionsArgs {
         let mut marks = Self {
             filter: false,
             finish: None,
+            reference: None,
             new: true,
         };
         let parser = meta::parser(|meta| {
@@ -428,10 +440,12 @@ impl Parse for OptionsArgs {
                 marks.filter = true;
             } else if meta.path.is_ident("finish") {
                 marks.finish = Some(meta.value()?.parse()?);
+            } else if meta.path.is_ident("reference") {
+                marks.reference = Some(meta.value()?.parse()?);
             } else if meta.path.is_ident("new") {
                 marks.new = meta.value()?.parse::<syn::LitBool>()?.value;
             } else {
-                return Err(meta.error("expected `filter`, `finish` or `new`"));
+                return Err(meta.error("expected `filter`, `finish`, `new` or `reference`"));
             }
             Ok(())
         });
@@ -449,6 +463,7 @@ pub(crate) fn expand_options(
     let fields = parse_fields(&mut item)?;
 
     let filter = marks.filter;
+    let reference = option_tokens(&marks.reference);
     let finish = match &marks.finish {
         Some(function) => quote! { Some(#function) },
         None => quote! { None },
@@ -461,7 +476,7 @@ pub(crate) fn expand_options(
             names: &[],
             names_any: false,
             tag: None,
-            text: None,
+            text: #reference,
             also: &[],
             input: Some(::sdk_transport::definition::Input { filter: #filter, finish: #finish }),
         },

@@ -66,6 +66,7 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// - `filter` marks options that select objects. Empty strings and `null` are then rejected.
 /// - `finish = function` completes or validates the request.
 /// - `new = false` omits the generated constructor, so that you can write your own.
+/// - `reference = "uid"` lets Python, Node.js and the CLI pass that field's value in place of the whole object.
 #[proc_macro_attribute]
 pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {
     fields::expand_options(arguments.into(), item.into())
@@ -118,7 +119,8 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `answer = "…"` | The part of the response to return. |
 /// | `called = "…"` | The call's name in errors. |
 ///
-/// Mark a call `#[replaces]` if the server clears the values that it omits, and add the block to `REPLACING_CALLS`.
+/// Mark a Palette call `#[replaces]` if the server clears the values that it omits, and add the block to
+/// `REPLACING_CALLS`. An error about a missing value then says so.
 ///
 /// For a paginated list, return a `Pager`, and name the function that fetches one page in `#[paged_by(function)]`.
 ///

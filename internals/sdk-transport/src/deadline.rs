@@ -137,7 +137,28 @@ pub async fn clean_up<F: Future>(work: F) -> F::Output {
     DEADLINES.scope(extended.collect(), work).await
 }
 
-/// Runs a delay, and ends it early at the deadline.
+/// Returns the time until the earliest deadline, by its own clock alone.
+fn time_left_on_clock() -> Option<Duration> {
+    let left = current().into_iter().map(|deadline| {
+        let elapsed = deadline.clock.passed().saturating_sub(deadline.started.0);
+        deadline.timeout.saturating_sub(elapsed)
+    });
+    left.min()
+}
+
+/// Returns whether the time for waiting is over. In virtual time, this is true long before [`has_passed`].
+pub fn ends_waiting() -> bool {
+    has_passed() || time_left_on_clock() == Some(Duration::ZERO)
+}
+
+/// Limits a sleep so that it ends at the deadline. Virtual time would otherwise jump over the deadline.
+pub fn limit_sleep(duration: Duration) -> Duration {
+    // After the deadline, a loop must not spin.
+    let left = time_left_on_clock().filter(|left| !left.is_zero());
+    left.map_or(duration, |left| duration.min(left))
+}
+
+/// Runs a delay, and ends it early at the deadline in real time.
 pub async fn shorten(delay: impl Future<Output = ()>) {
     let Some((_, deadline)) = earliest(Duration::ZERO) else {
         return delay.await;

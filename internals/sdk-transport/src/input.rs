@@ -5,7 +5,8 @@
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
-use crate::{Error, Suggestion, json_error, message, text::without_value};
+use crate::definition::is_former_name;
+use crate::{Error, Message, Suggestion, json_error, message, text::without_value};
 
 /// Whether error messages can include the invalid value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,13 +125,31 @@ pub fn unknown(name: &str, known: &[&str]) -> Error {
 
 /// Like [`unknown`], but also recognizes aliases. `others` holds pairs of an alias and the known name.
 pub fn unknown_among(name: &str, known: &[&str], others: &[(&str, &str)]) -> Error {
-    let shown = without_value(name);
-    let hint = match (suggest_name(name, known, others), known) {
-        (Some(meant), _) => format!("did you mean `{meant}`?"),
-        (None, []) => "remove it, because no options are accepted here".to_owned(),
-        (None, known) => format!("use one of: {}", known.join(", ")),
+    unknown_spelled(name, known, others, Message::from)
+}
+
+/// Like [`unknown_among`], but shows each known name as `spell` returns it.
+pub(crate) fn unknown_spelled<'a>(
+    name: &str,
+    known: &[&'a str],
+    others: &[(&str, &'a str)],
+    spell: impl Fn(&'a str) -> Message,
+) -> Error {
+    let known: Vec<&str> = known
+        .iter()
+        .copied()
+        .filter(|known| !is_former_name(known))
+        .collect();
+    let hint = match (suggest_name(name, &known, others), known.split_first()) {
+        (Some(meant), _) => message!["did you mean `", spell(meant), "`?"],
+        (None, None) => "remove it, because no options are accepted here".into(),
+        (None, Some((first, rest))) => {
+            let start = message!["use one of: ", spell(first)];
+            rest.iter()
+                .fold(start, |hint, name| message![hint, ", ", spell(name)])
+        }
     };
-    Error::invalid_input(format!("unknown field `{shown}`")).with_hint(hint)
+    Error::invalid_input(format!("unknown field `{}`", without_value(name))).with_hint(hint)
 }
 
 /// Returns the known name that the user probably meant.
@@ -177,7 +196,7 @@ fn to_snake_case(name: &str) -> String {
 }
 
 /// Returns the known name with the smallest edit distance, if it is close enough to be a typo.
-fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
+pub(crate) fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     known
         .iter()
         .map(|known| {

@@ -14,7 +14,7 @@ use tracing::{
 use tracing_subscriber::{
     Layer,
     layer::{Context, SubscriberExt},
-    registry::{LookupSpan, Registry},
+    registry::{LookupSpan, Registry, Scope},
 };
 
 use crate::text::{OneLine, into_one_line};
@@ -130,7 +130,12 @@ where
             _ => String::new(),
         };
         let mut fields = Map::new();
-        for span in context.event_scope(event).into_iter().flatten() {
+        // The innermost span comes last, so its document and action are the ones that stay.
+        for span in context
+            .event_scope(event)
+            .into_iter()
+            .flat_map(Scope::from_root)
+        {
             if let Some(state) = span.extensions_mut().get_mut::<SpanState>() {
                 fields.extend(state.fields.clone());
             }

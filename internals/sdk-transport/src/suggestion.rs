@@ -96,6 +96,14 @@ pub enum Suggestion {
     RaiseRequestTimeout,
     /// A Palette call on an object of the tenant, whichever project is selected.
     InTenant(Box<Self>),
+    /// The name of a call's option, without backticks: "min_cpu".
+    #[doc(hidden)]
+    OptionName {
+        /// The declared name.
+        name: &'static str,
+        /// Whether the value is a duration, whose name has a unit in Node.js.
+        is_duration: bool,
+    },
 }
 
 impl Suggestion {
@@ -181,6 +189,7 @@ impl Suggestion {
             Self::MaasCommand { resource, action } => format!("maas <profile> {resource} {action}"),
             Self::Command(arguments) => format!("palette-maas {}", shell_words(arguments)),
             Self::Kubectl(arguments) => format!("kubectl {}", shell_words(arguments)),
+            Self::OptionName { name, .. } => rename(name),
             Self::ForObject { call, .. } => call.to_sdk_text(rename),
             Self::InTenant(call) => format!("{} in the tenant scope", call.to_sdk_text(rename)),
         }

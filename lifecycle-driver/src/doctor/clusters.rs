@@ -1,13 +1,14 @@
 //! Tests the assumptions about clusters and their nodes in `docs/simulation.md`.
 
 use futures_util::{StreamExt, TryStreamExt};
+use palette_client::rollout::reported_readiness;
 use palette_client::{Event, EventFilter, Machine, MachineState};
 
 use super::Calls;
 use super::assumption::{Assumption, is_offered};
 use super::sample::SampledCluster;
 use crate::deletion::cluster_of_api_server_dns_name;
-use crate::palette::{StoredForms, reported_readiness, to_observed_node};
+use crate::palette::{StoredForms, to_observed_node};
 use crate::region::{LocalClusters, OTHER_REGION, ReportedCluster};
 
 const ACCOUNT_NAME: Assumption = Assumption {

@@ -25,7 +25,6 @@ pub use self::execute::repave::UpdateOptions;
 pub(crate) use self::observe::nodes::to_observed_node;
 pub(crate) use self::observe::profiles::versions::{parse_version, unwritten_version_warning};
 pub(crate) use self::observe::project::project_uid_and_name;
-pub(crate) use self::observe::readiness::reported_readiness;
 pub(crate) use self::optional_routes::is_route_unavailable;
 pub use self::plan::update::UpdatePreview;
 pub use self::plan::zones::list_feasible_zones;

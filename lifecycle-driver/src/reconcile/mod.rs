@@ -129,7 +129,7 @@ pub(crate) trait Reconciler: Send {
         options: &WatchOptions,
         _: &Reporter,
     ) -> impl Future<Output = ()> + Send {
-        clock.sleep(options.poll_interval())
+        clock.sleep(deadline::limit_sleep(options.poll_interval()))
     }
 
     /// Returns `(percent, done, total)`, or `None` for an operation without an end. The loop reports 100 percent only
@@ -278,8 +278,8 @@ pub(crate) async fn reconcile<R: Reconciler>(
             let now_ms = report.now_ms();
             let interval =
                 options.poll_interval_after(now_ms - *waiting_since_ms.get_or_insert(now_ms));
-            let until_timeout = report.time_left(options).max(options.poll_interval());
-            deadline::shorten(clock.sleep(interval.min(until_timeout))).await;
+            let interval = deadline::limit_sleep(interval.min(report.time_left(options)));
+            deadline::shorten(clock.sleep(interval)).await;
         } else {
             deadline::shorten(Box::pin(reconciler.sleep(clock, options, report))).await;
         }

@@ -155,13 +155,13 @@ pub(crate) async fn retry_with_limit<T, F: Future<Output = Result<T, Error>>>(
 ) -> Result<T, Error> {
     for _ in 0..max_retries {
         let outcome = request().await;
-        if !should_retry(&outcome) || deadline::has_passed() {
+        if !should_retry(&outcome) || deadline::ends_waiting() {
             return outcome;
         }
         if let (Err(error), Some(report)) = (&outcome, report) {
             report.report_poll_failure(error);
         }
-        deadline::shorten(clock.sleep(options.poll_interval())).await;
+        deadline::shorten(clock.sleep(deadline::limit_sleep(options.poll_interval()))).await;
     }
     request().await
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use sdk_transport::Suggestion::Retry;
 use sdk_transport::deadline::{CLEANUP_GRACE, Deadline, WRITE_GRACE};
-use sdk_transport::text::OneLine;
+use sdk_transport::text::{OneLine, one_line};
 use sdk_transport::{Clock, Error, ErrorKind, message, sent_writes};
 use tokio::time::sleep;
 use tracing::Instrument;
@@ -19,8 +19,14 @@ use super::reporter::TRACE_TARGET;
 const EXIT_GRACE: Duration = Duration::from_secs(2);
 
 tokio::task_local! {
-    /// Whether an operation inside the current one has logged its failure.
-    static HAS_NESTED_FAILURE: Arc<AtomicBool>;
+    static CURRENT: Arc<Running>;
+}
+
+/// The operation that is running, as the operations inside it see it.
+struct Running {
+    document: String,
+    /// Whether an operation inside this one has logged its failure.
+    has_nested_failure: AtomicBool,
 }
 
 /// Runs the work of one operation.
@@ -62,15 +68,20 @@ impl Supervisor {
     }
 
     pub(super) async fn run<T>(self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {
-        let span = tracing::info_span!(target: TRACE_TARGET, "operation", action = self.action);
-        let has_nested_failure = Arc::<AtomicBool>::default();
-        let work = HAS_NESTED_FAILURE.scope(Arc::clone(&has_nested_failure), self.limit(work));
+        // At a lower level, a subscriber that takes only warnings would get them without these fields.
+        let document = one_line(&self.document);
+        let span = tracing::warn_span!(target: TRACE_TARGET, "operation", action = self.action, document = &*document);
+        let running = Arc::new(Running {
+            document: self.document.clone(),
+            has_nested_failure: AtomicBool::new(false),
+        });
+        let work = CURRENT.scope(Arc::clone(&running), self.limit(work));
         let outcome = self
             .clock
             .hold_while_polled(Box::pin(work.instrument(span.clone())))
             .await;
 
-        span.in_scope(|| self.log_end(outcome.as_ref().err(), &has_nested_failure));
+        span.in_scope(|| self.log_end(outcome.as_ref().err(), &running.has_nested_failure));
         outcome
     }
 
@@ -87,8 +98,15 @@ impl Supervisor {
     }
 
     fn log_end(&self, error: Option<&Error>, has_nested_failure: &AtomicBool) {
-        let result = error.map_or("ok", Error::code);
-        tracing::info!(target: TRACE_TARGET, result, "operation ended");
+        // An operation inside another one on the same document is only a stage of it.
+        let outer = CURRENT.try_with(Arc::clone).ok();
+        if outer
+            .as_ref()
+            .is_none_or(|outer| outer.document != self.document)
+        {
+            let result = error.map_or("ok", Error::code);
+            tracing::info!(target: TRACE_TARGET, result, "operation ended");
+        }
         let Some(error) = error.filter(|_| self.logs_failure) else {
             return;
         };
@@ -97,8 +115,9 @@ impl Supervisor {
             let document = OneLine(&self.document);
             tracing::warn!(target: TRACE_TARGET, "{document}: {} failed: {}", self.action, OneLine(error.to_string()));
         }
-        // The outermost operation has nobody to tell.
-        let _ = HAS_NESTED_FAILURE.try_with(|outer| outer.store(true, Ordering::Relaxed));
+        if let Some(outer) = outer {
+            outer.has_nested_failure.store(true, Ordering::Relaxed);
+        }
     }
 }
 

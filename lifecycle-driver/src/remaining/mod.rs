@@ -3,7 +3,6 @@
 //! A back end states what its servers show as [`Facts`], and [`derive_remaining_work`] returns the items that are not
 //! met. Every status carries that list, so plans, waits and results cannot disagree, and neither can two processes.
 
-mod quiet_period;
 #[cfg(test)]
 mod tests;
 pub(crate) mod text;
@@ -12,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis};
+use palette_client::rollout::{PoolActivity, find_quiet_pools};
 
-pub(crate) use self::quiet_period::{MAX_DEPLOYMENT_MS, PoolActivity, QUIET_MARGIN_MS};
 use crate::status::{ObservedMachine, ObservedNode, Status};
 
 /// One part of an accepted change that the servers do not show as finished.
@@ -79,7 +78,7 @@ pub(crate) struct UnfinishedPack {
 
 /// Returns the work that is open, or unknown and still awaited, at the time of `status`.
 pub(crate) fn derive_remaining_work(status: &Status, facts: &Facts) -> Vec<RemainingWork> {
-    let quiet_pools = quiet_period::find_quiet_pools(&facts.pools, status.at_ms);
+    let quiet_pools = find_quiet_pools(&facts.pools, status.at_ms);
     let replacements = status.nodes.iter().filter_map(|node| {
         let state = *facts.outdated.get(&node.uid)?;
         let is_awaited = state == WorkState::Open || !quiet_pools.contains(&*node.pool);

@@ -13,6 +13,13 @@ use super::{Client, is_uid};
 impl Api for Client {
     const BLOCKS: &'static [&'static Block<Self>] = crate::CALLS;
 
+    const MODELS_WITH_SETTINGS: &'static [&'static str] =
+        &["AttachedProfile", "ClusterProfileTemplate"];
+
+    fn explain_error(call: &str, error: Error) -> Error {
+        crate::replacing::explain(call, error)
+    }
+
     fn is_key(key: &str, text: &str) -> bool {
         key != "uid" || is_uid(text)
     }
@@ -24,6 +31,7 @@ impl Api for Client {
     fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
         match record.name {
             "Cluster" => Some(Box::pin(self.resolve_cluster_names(names))),
+            "CloudConfig" => Some(Box::pin(self.resolve_cloud_config_names(names))),
             "ClusterProfile" => Some(Box::pin(self.resolve_profile_names(names))),
             _ => None,
         }

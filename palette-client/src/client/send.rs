@@ -12,7 +12,7 @@ use sdk_transport::{
     },
 };
 
-use super::{Client, Scope};
+use super::{Client, Scope, is_uid};
 use crate::local_fields::LocalFields;
 use crate::{
     cursor::Cursor,
@@ -23,9 +23,53 @@ use crate::{
 /// The API's maximum page size, which is also its default.
 const PAGE_SIZE: &str = "50";
 
+/// The type under which a handle caches the UID of its cloud configuration.
+const CLOUD_CONFIG: &str = "CloudConfig";
+
 impl Client {
     /// Sends a call. Returns `None` if the response is known to be empty.
     pub(super) async fn send_resolving_names(
+        &self,
+        definition: &'static Definition,
+        args: CallArgs,
+    ) -> Result<Option<Response<Bytes>>, Error> {
+        let Some(uid) = self.unconfirmed_cloud_config_uid(definition, &args) else {
+            return self.resolve_and_send(definition, args).await;
+        };
+
+        // A cluster's UID has the same form as that of its cloud configuration, so only Palette can tell them apart.
+        let response = self.resolve_and_send(definition, args.clone()).await;
+        if response
+            .as_ref()
+            .is_err_and(|error| error.kind() == ErrorKind::NotFound)
+            && let Some(config) = self.find_cloud_config_of_cluster(&uid).await
+        {
+            self.name_cache.remember(CLOUD_CONFIG, &uid, config.into());
+            return Box::pin(self.resolve_and_send(definition, args)).await;
+        }
+        response
+    }
+
+    /// Returns the UID in the call's path that stands for a cloud configuration, unless the handle has resolved it.
+    fn unconfirmed_cloud_config_uid(
+        &self,
+        definition: &Definition,
+        args: &CallArgs,
+    ) -> Option<String> {
+        let path = definition
+            .operation
+            .as_ref()?
+            .path
+            .strip_prefix("/v1/cloudconfigs/")?;
+        let (key, _) = path.split_once('{')?.1.split_once('}')?;
+        let uid = args.text(key).filter(|text| is_uid(text))?;
+        self.name_cache
+            .key(CLOUD_CONFIG, uid)
+            .is_none()
+            .then(|| uid.to_owned())
+    }
+
+    async fn resolve_and_send(
         &self,
         definition: &'static Definition,
         args: CallArgs,

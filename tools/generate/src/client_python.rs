@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sdk_transport::definition::is_former_name;
+use sdk_transport::definition::{Api, is_former_name};
 use sdk_transport::{
     ErrorKind, Settings,
     definition::{Choices, Definition, Field, Record, Recorded, Type},
@@ -71,9 +71,9 @@ with palette.Client.from_env() as client:  # Reads PALETTE_URL, PALETTE_API_KEY 
     settings: &[
         [
             "project",
-            "str | None",
+            "str | Project | ProjectDetails | None",
             "None",
-            "The name or UID of the project that calls apply to. By default, calls apply to the tenant.",
+            "The project, or the name or UID of the project, that calls apply to. By default, calls apply to the tenant.",
         ],
         CLOCK_SETTING,
     ],
@@ -400,6 +400,7 @@ impl<'a> Package<'a> {
             ".._calls",
             &["Calls", "Handle", "checked", "decisive", "keyed", "renamed"].map(is_base),
         );
+        import(".._deprecated", &[is_base("deprecated")]);
         import(".._list", &[named("List")]);
         import(".._listing", &[("module_dir as _module_dir", true)]);
         let model = ("Model", has("(Model)") || has(", Model)"));
@@ -504,7 +505,7 @@ impl<'a> Package<'a> {
             let all: BTreeSet<_> = choices
                 .values
                 .iter()
-                .flat_map(|value| [value.label, value.name])
+                .flat_map(|value| [value.label, clients::argument_name(choices, value)])
                 .collect();
             module.body += "\n";
             module.body += &render_literal_alias(&name, &all.into_iter().collect::<Vec<_>>());
@@ -728,7 +729,7 @@ impl<'a> Package<'a> {
             time(
                 "timeout",
                 seconds,
-                "Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.",
+                "Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated above.",
             );
             time(
                 "min_delay",
@@ -852,6 +853,9 @@ impl<'a> Package<'a> {
             None => decorator.to_owned(),
         };
 
+        if let Some(successor) = call.superseded_by() {
+            module.body += &format!("\n    @deprecated(\"Use `{successor}()`.\")");
+        }
         module.body += &format!("{decorator}\n{definition}        {doc}\n");
         let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         module.body += &bracketed_list(
@@ -1158,26 +1162,23 @@ impl<'a> Package<'a> {
             kind => (kind, false),
         };
         let mut one = self.input_type(kind);
-        for name in self.accepted_models(field) {
-            one += &format!(" | {name}");
+        for model in clients::accepted_models(self.client, field) {
+            one += &format!(" | {}", model.name);
+        }
+        if let Some(reference) = clients::shorthand_of(kind) {
+            one += " | str";
+            let models = clients::accepted_models(self.client, reference).into_iter();
+            for model in models
+                .filter(|model| !palette_client::Client::MODELS_WITH_SETTINGS.contains(&model.name))
+            {
+                one += &format!(" | {}", model.name);
+            }
         }
         match (list, kind) {
             (false, _) => one,
             (true, Type::Record(_)) => format!("Sequence[{one}]"),
             (true, _) => format!("{one} | Sequence[{one}]"),
         }
-    }
-
-    /// Returns the models that callers can pass instead of a key, such as a cluster or its summary. Generic references
-    /// and nested objects also work at run time, but are omitted from the annotation.
-    fn accepted_models(&self, field: &Field) -> Vec<&'static str> {
-        let models = self.client.records.values().filter(|model| {
-            model.input.is_none()
-                && !model.names_any
-                && (model.key.is_some() || !model.names.is_empty())
-        });
-        let accepted = models.filter(|model| field.of.iter().any(|record| record().takes(model)));
-        accepted.map(|model| model.name).collect()
     }
 
     fn input_type(&self, kind: &Type) -> String {

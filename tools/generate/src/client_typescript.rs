@@ -24,11 +24,23 @@ const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[
     ("UpdateGatewayAccount", "credentials"),
 ];
 
+/// The calls and fields that have the model `Machine` in Rust, but can also hold a device or a controller.
+const ANY_NODE_MEMBERS: [&str; 4] = ["DhcpSnippet.node", "Nodes.get", "Nodes.list", "Tags.nodes"];
+
+const ANY_NODE_TYPE: &str = "
+/** A machine, a device or a controller. */
+export interface AnyNode extends Omit<Machine, 'pool'> {
+  /** The resource pool. Only a machine is always in one. */
+  pool: Machine['pool'] | null;
+}
+";
+
 /// The types that the package's non-generated code exports. `RUNTIME_VALUES` lists its classes and functions.
 const RUNTIME_TYPES: &[&str] = &[
     "AnyCase",
     "CallOptions",
     "Endless",
+    "EventStream",
     "List",
     "Many",
     "Pages",
@@ -256,7 +268,10 @@ impl<'a> File<'a> {
             self.append_text(tsdoc(&doc, ""));
             self.append_text(format!("export type {name}Name =\n  | {name}"));
             for value in choices.values {
-                self.append_text(format!("\n  | {}", string_literal(value.name)));
+                self.append_text(format!(
+                    "\n  | {}",
+                    string_literal(clients::argument_name(choices, value))
+                ));
             }
             self.append_text(";\n");
         }
@@ -280,10 +295,17 @@ impl<'a> File<'a> {
                 self.write_duration_field(field, unset)?;
                 continue;
             }
-            self.write_doc(&member_doc(field.name, field.doc), "  ")?;
+            let hidden = if is_former_name(field.name) {
+                "@hidden "
+            } else {
+                ""
+            };
+            self.write_doc(&format!("{hidden}{}", field.doc), "  ")?;
             let kind = match (is_input, field.kind) {
                 (false, _) => {
-                    self.type_expression(&model_field_type(record, field), Direction::Response)
+                    let kind =
+                        self.type_expression(&model_field_type(record, field), Direction::Response);
+                    self.widen_to_any_node(&format!("{}.{}", record.name, field.name), kind)
                 }
                 (true, Type::Patch(_)) => format!("{} | null", self.argument_type(field)),
                 (true, _) => self.argument_type(field),
@@ -326,6 +348,9 @@ impl<'a> File<'a> {
         }
 
         self.append_text("}\n");
+        if (self.client.module, record.name) == ("maas", "Machine") {
+            self.append_text(ANY_NODE_TYPE);
+        }
         Ok(())
     }
 
@@ -355,7 +380,12 @@ impl<'a> File<'a> {
         };
         let place = record().key_for(kind);
         let part = place.split('/').next().unwrap_or(place);
-        let object = format!("Pick<{}, '{part}'>", self.import_name(record().name));
+        let mut object = format!("Pick<{}, '{part}'>", self.import_name(record().name));
+        // Palette's summaries within other objects have no `metadata`.
+        let models = clients::accepted_models(self.client, field).into_iter();
+        for model in models.filter(|model| part == "metadata" && model.field_at(part).is_none()) {
+            object += &format!(" | {}", self.import_name(model.name));
+        }
         match kind {
             Type::List(element) => {
                 let element = self.type_expression(element, Direction::Argument);
@@ -409,7 +439,14 @@ impl<'a> File<'a> {
             Type::Map(inner) => {
                 format!("Record<string, {}>", self.type_expression(inner, direction))
             }
-            Type::Record(record) => self.import_name(record().name),
+            Type::Record(record) => match clients::shorthand_of(kind) {
+                Some(reference) => format!(
+                    "{} | {}",
+                    self.import_name(record().name),
+                    self.argument_type(reference)
+                ),
+                None => self.import_name(record().name),
+            },
             Type::OneOf(records) => {
                 let names: BTreeSet<_> = records.iter().map(|(_, record)| record().name).collect();
                 let names: Vec<_> = names
@@ -423,6 +460,14 @@ impl<'a> File<'a> {
             }
             Type::Choice(choices) => self.import_name(choices().name),
             _ => "unknown".to_owned(),
+        }
+    }
+
+    fn widen_to_any_node(&mut self, member: &str, kind: String) -> String {
+        if self.client.module == "maas" && ANY_NODE_MEMBERS.contains(&member) {
+            kind.replace("Machine", &self.import_name("AnyNode"))
+        } else {
+            kind
         }
     }
 
@@ -632,12 +677,14 @@ impl<'a> File<'a> {
                 self.type_expression(&call.answer, Direction::Response),
                 "_list",
             ),
-            Type::Pages(inner) if call.function == "watch" => {
+            Type::Pages(inner) if call.is_endless() => {
                 let inner = self.type_expression(inner, Direction::Response);
-                (
-                    format!("{}<{inner}>", self.import_name("Endless")),
-                    "_endless",
-                )
+                let (kind, method) = match call.function {
+                    // This stream was released with the type `Pages`.
+                    "follow_events" => ("EventStream", "_events"),
+                    _ => ("Endless", "_endless"),
+                };
+                (format!("{}<{inner}>", self.import_name(kind)), method)
             }
             Type::Pages(_) => (
                 self.type_expression(&call.answer, Direction::Response),
@@ -654,6 +701,7 @@ impl<'a> File<'a> {
                 "_value",
             ),
         };
+        let kind = self.widen_to_any_node(&format!("{class}.{}", call.function), kind);
         let (before, kind) = match call.answer {
             Type::Pages(_) => ("", kind),
             _ => ("async ", format!("Promise<{kind}>")),
@@ -673,7 +721,7 @@ impl<'a> File<'a> {
         };
 
         self.write_blank_line();
-        self.write_doc(&member_doc(call.function, call.doc), "  ")?;
+        self.write_doc(&method_doc(call), "  ")?;
         if let Some(whole) = whole {
             // The positional overload from earlier releases comes last, because mocking libraries use the last
             // overload.
@@ -813,6 +861,7 @@ fn is_optional(field: &Field) -> bool {
 
 /// The file that defines a name.
 fn defining_file(client: &Client, name: &str) -> Option<&'static str> {
+    let name = if name == "AnyNode" { "Machine" } else { name };
     let class = client.classes.get(name).map(|class| class.file);
     let record = client
         .records
@@ -901,12 +950,14 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
     Some(format!("`{}`", string_literal(value.label)))
 }
 
-/// Returns the documentation of a field or method, with the tag that hides a former name from the reference.
-fn member_doc(name: &str, doc: &str) -> String {
-    if is_former_name(name) {
-        format!("@hidden {doc}")
-    } else {
-        doc.to_owned()
+/// Returns the documentation of a method. A superseded method is deprecated, and hidden from the reference.
+fn method_doc(call: &Definition) -> String {
+    match call.superseded_by() {
+        Some(successor) => format!(
+            "@hidden\n\n@deprecated Use `{}()`.",
+            to_camel_case(successor)
+        ),
+        None => call.doc.to_owned(),
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::definition::Property;
-use sdk_transport::definition::{Block, Choices, Definition, Field, Record, Type};
+use sdk_transport::definition::{Block, Choice, Choices, Definition, Field, Record, Type};
 
 /// The metadata of one client: its classes, and all their argument and result types.
 pub(crate) struct Client {
@@ -109,9 +109,45 @@ fn field_types(field: &Field) -> impl Iterator<Item = Type> + use<> {
     objects.chain([field.kind])
 }
 
-/// Returns whether any variant's API name differs from its display label. Arguments accept both.
+/// Returns whether arguments accept other names for an enum's values than their display labels.
 pub(crate) fn has_distinct_api_names(choices: &Choices) -> bool {
-    choices.values.iter().any(|value| value.name != value.label)
+    choices
+        .values
+        .iter()
+        .any(|value| argument_name(choices, value) != value.label)
+}
+
+/// Returns the name that arguments accept besides a value's display label.
+pub(crate) fn argument_name(choices: &Choices, value: &Choice) -> &'static str {
+    // Documents and the engine have their own words for the strategies.
+    match (choices.name, value.constant) {
+        ("UpdateStrategyType", "ExpandFirst") => "expand_first",
+        ("UpdateStrategyType", "ContractFirst") => "contract_first",
+        ("UpdateStrategyType", "Custom") => "custom",
+        _ => value.name,
+    }
+}
+
+/// Returns the reference that callers can pass in place of these options, such as the `uid` of a profile's options.
+pub(crate) fn shorthand_of(kind: &Type) -> Option<&'static Field> {
+    let Type::Record(record) = kind else {
+        return None;
+    };
+    let name = record().text.filter(|_| record().input.is_some())?;
+    record().fields.iter().find(|field| field.name == name)
+}
+
+/// Returns the models that callers can pass instead of a key, such as a cluster or its summary. Generic references
+/// and nested objects also work at run time, but are omitted from the types.
+pub(crate) fn accepted_models(client: &Client, field: &Field) -> Vec<&'static Record> {
+    let models = client.records.values().copied().filter(|model| {
+        model.input.is_none()
+            && !model.names_any
+            && (model.key.is_some() || !model.names.is_empty())
+    });
+    models
+        .filter(|model| field.of.iter().any(|record| record().takes(model)))
+        .collect()
 }
 
 /// Returns a call's arguments, with option structs flattened into their fields.

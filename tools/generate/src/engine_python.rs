@@ -189,6 +189,14 @@ impl GeneratedClasses {
                 let values: Vec<String> = values.iter().map(python_literal).collect();
                 format!("Literal[{}]", values.join(", "))
             }
+            // Callers can pass back an engine result either as the original object or as a plain dict.
+            Shape::Named(name)
+                if self.inputs.contains(&self.of)
+                    && self.objects.contains(name)
+                    && !self.inputs.contains(name) =>
+            {
+                return vec![name.clone(), "Mapping[str, Any]".to_owned()];
+            }
             Shape::Named(name) => name.clone(),
             Shape::List(element) => {
                 format!(
@@ -234,18 +242,10 @@ impl GeneratedClasses {
             .fields
             .iter()
             .map(|field| {
-                let mut kind = self.type_expression(
+                let kind = self.type_expression(
                     &field.shape,
                     &(name.to_owned() + &to_pascal_case(&field.name)),
                 );
-                // Callers can pass back an engine result either as the original object or as a plain dict.
-                if self.inputs.contains(&self.of)
-                    && let Shape::Named(named) = &field.shape
-                    && self.objects.contains(named)
-                    && !self.inputs.contains(named)
-                {
-                    kind += " | Mapping[str, Any]";
-                }
                 (field, kind)
             })
             .collect();

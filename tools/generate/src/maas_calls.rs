@@ -2,6 +2,8 @@
 
 use sdk_transport::definition::{Block, Definition, Operation, Right};
 
+use crate::clients::translate_doc;
+
 const PAGE_HEADER: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
 # MAAS API coverage
@@ -23,6 +25,23 @@ HTTP 410.
 | Method | Request | Permission | MAAS versions |
 |---|---|---|---|
 ";
+
+const COMPOSED_CALLS_HEADER: &str = "
+## Calls that combine requests
+
+These calls look up an object, change one of its settings, or wait for it. They send the requests above.
+
+| Method | Purpose |
+|---|---|
+";
+
+const BINDING_CALLS: &[(&str, &str)] = &[
+    ("call", "Sends a raw request to any endpoint."),
+    (
+        "machines.borrow",
+        "Allocates a machine for a block of code, and releases it afterwards.",
+    ),
+];
 
 fn required_permission(operation: &Operation) -> &'static str {
     match operation.right {
@@ -101,13 +120,54 @@ pub(crate) fn render_page() -> String {
                 .iter()
                 .map(move |entry| (block, &entry.definition))
         })
+        .filter(|(_, call)| call.superseded_by().is_none())
         .filter_map(|(block, call)| Some(render_table_row(block, call, call.operation.as_ref()?)))
         .collect();
     lines.sort();
     lines.dedup();
-    let mut page = PAGE_HEADER.to_owned();
-    for line in lines {
-        page.push_str(&line);
+    PAGE_HEADER.to_owned()
+        + &lines.concat()
+        + &render_composed_calls(maas_client::CALLS, &lines, BINDING_CALLS)
+}
+
+/// Lists the calls that the rows of requests do not name, and `others`, which the bindings implement themselves.
+pub(crate) fn render_composed_calls<C>(
+    blocks: &[&Block<C>],
+    rows: &[String],
+    others: &[(&str, &str)],
+) -> String {
+    let mut lines: Vec<String> = others
+        .iter()
+        .map(|(call, summary)| format!("| `{call}` | {summary} |\n"))
+        .collect();
+    for block in blocks {
+        for call in block.calls.iter().map(|entry| &entry.definition) {
+            let start = format!("| `{}` |", call_syntax(blocks, block, call));
+            let is_listed = rows.iter().any(|row| row.starts_with(&start));
+            if call.public && call.superseded_by().is_none() && !is_listed {
+                lines.push(format!("{start} {} |\n", first_sentence(call.doc)));
+            }
+        }
     }
-    page
+    lines.sort();
+    COMPOSED_CALLS_HEADER.to_owned() + &lines.concat()
+}
+
+fn first_sentence(doc: &str) -> String {
+    let plain = |target: &str| {
+        Some(format!(
+            "`{}`",
+            target.rsplit("::").next().unwrap_or(target)
+        ))
+    };
+    let text = translate_doc(doc, &plain).map_or_else(|_| doc.to_owned(), |doc| doc.text);
+    let paragraph = text
+        .split("\n\n")
+        .next()
+        .unwrap_or_default()
+        .replace('\n', " ");
+    match paragraph.split_once(". ") {
+        Some((sentence, _)) => format!("{sentence}."),
+        None => paragraph,
+    }
 }

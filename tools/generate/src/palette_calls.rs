@@ -4,7 +4,7 @@ use std::error::Error;
 
 use sdk_transport::definition::{Operation, Right};
 
-use crate::maas_calls::call_syntax;
+use crate::maas_calls::{call_syntax, render_composed_calls};
 
 const PAGE_HEADER: &str = "\
 <!-- Written by `make generate` from the definitions of the calls. -->
@@ -20,6 +20,12 @@ The table gives the Rust and Python name of each method of the Palette client. J
 | Method | Request | Scope | Simulated |
 |---|---|---|---|
 ";
+
+const BINDING_CALLS: &[(&str, &str)] = &[
+    ("call", "Sends a raw request to any endpoint."),
+    ("project", "Returns a client for one project."),
+    ("tenant", "Returns a client for the tenant."),
+];
 
 const NO_METHOD_SECTION: &str = "
 ## Operations without a method
@@ -131,7 +137,11 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
     for block in blocks {
         for entry in block.calls {
             let call = &entry.definition;
-            let Some(operation) = &call.operation else {
+            let Some(operation) = call
+                .operation
+                .as_ref()
+                .filter(|_| call.superseded_by().is_none())
+            else {
                 continue;
             };
             let mut simulated = "";
@@ -154,7 +164,10 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
     lines.sort();
     lines.dedup();
 
-    let mut page = PAGE_HEADER.to_owned() + &lines.concat() + NO_METHOD_SECTION;
+    let mut page = PAGE_HEADER.to_owned()
+        + &lines.concat()
+        + &render_composed_calls(blocks, &lines, BINDING_CALLS)
+        + NO_METHOD_SECTION;
     for (method, path, _) in used.iter().filter(|(_, _, typed)| !typed) {
         let reason = ALTERNATIVES_BY_PATH
             .iter()

@@ -397,7 +397,8 @@ class BootResources(Calls):
         so the wait lasts up to ten seconds even if no import runs.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -620,7 +621,8 @@ class AsyncBootResources(Calls):
         so the wait lasts up to ten seconds even if no import runs.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

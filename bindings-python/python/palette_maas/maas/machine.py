@@ -508,6 +508,11 @@ class Diagnosis(Model):
         """The machine's most recent events, newest first."""
         return self._get("events")
 
+    @other_name
+    def cause(self) -> str:
+        """One line with the reason and the failed scripts' last output, or else the most recent events."""
+        return self._get("cause")
+
 
 class FailedScript(Model):
     """A script that failed on a machine."""
@@ -2533,7 +2538,8 @@ class MachineHandle(Handle):
         """Waits until the machine is Deployed.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2563,7 +2569,8 @@ class MachineHandle(Handle):
         """Waits until the machine is Ready, for example after commissioning.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2592,7 +2599,8 @@ class MachineHandle(Handle):
         status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2622,7 +2630,8 @@ class MachineHandle(Handle):
         that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2651,7 +2660,8 @@ class MachineHandle(Handle):
         """Waits until the machine has the given status.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2682,7 +2692,8 @@ class MachineHandle(Handle):
         """Waits until the machine reaches the given power state. Each poll queries the BMC.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3914,7 +3925,8 @@ class AsyncMachineHandle(Handle):
         """Waits until the machine is Deployed.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3945,7 +3957,8 @@ class AsyncMachineHandle(Handle):
         """Waits until the machine is Ready, for example after commissioning.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3975,7 +3988,8 @@ class AsyncMachineHandle(Handle):
         status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -4006,7 +4020,8 @@ class AsyncMachineHandle(Handle):
         that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -4036,7 +4051,8 @@ class AsyncMachineHandle(Handle):
         """Waits until the machine has the given status.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -4068,7 +4084,8 @@ class AsyncMachineHandle(Handle):
         """Waits until the machine reaches the given power state. Each poll queries the BMC.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -5061,7 +5078,8 @@ class Machines(_borrow.Machines):
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -5122,7 +5140,8 @@ class Machines(_borrow.Machines):
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -5237,7 +5256,8 @@ class Machines(_borrow.Machines):
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run. Use `none` to skip testing.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -6631,7 +6651,8 @@ class AsyncMachines(_borrow.AsyncMachines):
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -6693,7 +6714,8 @@ class AsyncMachines(_borrow.AsyncMachines):
             free_timeout: Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait.
                 Default: the call's `timeout` if set, otherwise 0.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -6809,7 +6831,8 @@ class AsyncMachines(_borrow.AsyncMachines):
             commissioning_scripts: The names or tags of additional commissioning scripts to run.
             testing_scripts: The names or tags of the hardware tests to run. Use `none` to skip testing.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

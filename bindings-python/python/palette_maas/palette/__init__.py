@@ -323,6 +323,7 @@ if TYPE_CHECKING:
         TaintOptions,
         UpdateStrategy,
         UpdateStrategyType,
+        UpdateStrategyTypeName,
     )
     from .notification import (
         AsyncNotifications,
@@ -1063,6 +1064,7 @@ __all__ = [
     "TenantSettings",
     "UpdateStrategy",
     "UpdateStrategyType",
+    "UpdateStrategyTypeName",
     "Upgrade",
     "User",
     "UserAccount",
@@ -1442,6 +1444,7 @@ if not TYPE_CHECKING:
                 "TaintOptions",
                 "UpdateStrategy",
                 "UpdateStrategyType",
+                "UpdateStrategyTypeName",
             ],
             "notification": [
                 "AsyncNotifications",

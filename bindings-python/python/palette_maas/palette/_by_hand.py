@@ -19,8 +19,8 @@ Fields = Mapping[str, Union[Value, Sequence[Value]]]
 class _Scoped(_client._Connected):
     __slots__ = ()
 
-    def project(self, name_or_uid: str) -> Self:
-        """Returns a client scoped to a project. Closing either client closes both.
+    def project(self, name_or_uid: str | palette.Project | palette.ProjectDetails) -> Self:
+        """Returns a client scoped to a project, given by name, UID or object. Closing either client closes both.
 
         A project name is resolved once, on the first call. That call raises `ScopeError` if the project does not exist.
         """

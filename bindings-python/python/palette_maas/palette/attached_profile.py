@@ -157,7 +157,7 @@ class DefinedProfileOptions(TypedDict):
 
     packs: NotRequired[Sequence[palette.PackOptions | Mapping[str, Any]]]
     """The packs whose values override the profile's."""
-    uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
+    uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The UID of the cluster profile."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
@@ -191,7 +191,7 @@ class ProfileUpdateOptions(TypedDict):
 
     packs: NotRequired[Sequence[PackUpdateOptions | Mapping[str, Any]]]
     """The packs in the profile, ordered from the lowest layer to the highest."""
-    uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
+    uid: str | AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The UID of the cluster profile."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""

@@ -53,7 +53,7 @@ class Client(_by_hand.Blocking):
         client_identity_pem: str | Secret[str] | None = None,
         server_name: str | None = None,
         danger_accept_any_certificate: bool | None = None,
-        project: str | None = None,
+        project: str | palette.Project | palette.ProjectDetails | None = None,
         clock: Clock | None = None,
     ) -> None:
         """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
@@ -77,7 +77,8 @@ class Client(_by_hand.Blocking):
             server_name: The name to verify in the server's certificate, instead of the host in the URL.
             danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
                 then read the API key.
-            project: The name or UID of the project that calls apply to. By default, calls apply to the tenant.
+            project: The project, or the name or UID of the project, that calls apply to. By default, calls apply to the
+                tenant.
             clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
@@ -119,7 +120,7 @@ class Client(_by_hand.Blocking):
         client_identity_pem: str | Secret[str] | None = None,
         server_name: str | None = None,
         danger_accept_any_certificate: bool | None = None,
-        project: str | None = None,
+        project: str | palette.Project | palette.ProjectDetails | None = None,
         clock: Clock | None = None,
     ) -> Self:
         """Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`. The keyword arguments are the same as the constructor's."""
@@ -310,9 +311,13 @@ class Client(_by_hand.Blocking):
         return palette.CloudAccounts(self._client)
 
     @keyed("get", "update", "set_ssh_keys", "set_ntp_servers", "create_node_pool", "node_pools", "machine_uids")
-    def cloud_config(self, uid: str | palette.CloudConfig | palette.CloudConfigSummary) -> palette.CloudConfigHandle:
-        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-        cluster's `spec.cloud_config_ref`.
+    def cloud_config(
+        self,
+        uid: str | palette.CloudConfig | palette.CloudConfigSummary | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
+    ) -> palette.CloudConfigHandle:
+        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+
+        Pass the cluster, its name or its UID, or the UID of the cloud configuration.
         """
         return palette.CloudConfigHandle(self._client, uid=uid)
 
@@ -369,6 +374,8 @@ class Client(_by_hand.Blocking):
         "replace_namespace_limits",
         "delete_namespace",
         "update_namespace_limits",
+        "update_node_pool",
+        "wait_nodes",
         "node_pools",
         "add_node_pool",
         "scale_node_pool",
@@ -441,7 +448,7 @@ class Client(_by_hand.Blocking):
     )
     def cluster_profile(
         self,
-        uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
+        uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
     ) -> palette.ClusterProfileHandle:
         """Operates on one cluster profile, identified by UID or as `name@version`."""
         return palette.ClusterProfileHandle(self._client, uid=uid)
@@ -492,6 +499,7 @@ class Client(_by_hand.Blocking):
         "updates",
         "apply_updates",
         "wait_running",
+        "resize",
     )
     def gateway(self, uid: str | palette.Gateway) -> palette.GatewayHandle:
         """Operates on one Private Cloud Gateway, identified by UID or name.
@@ -534,11 +542,12 @@ class Client(_by_hand.Blocking):
     )
     def node_pool(
         self,
-        cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary,
+        cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
         pool: str | palette.NodePool,
     ) -> palette.NodePoolHandle:
-        """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+        """Operates on one node pool, identified by its cluster and its name.
 
+        Pass the cluster, its name or its UID, or the UID of its cloud configuration.
         Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
         """
         return palette.NodePoolHandle(self._client, cloud_config_uid=cloud_config_uid, pool=pool)
@@ -566,7 +575,7 @@ class Client(_by_hand.Blocking):
     @keyed("list", "create", "update", "replace", "delete")
     def project_macros(
         self,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
     ) -> palette.ProjectMacros:
         """Manages the macros of one project."""
         return palette.ProjectMacros(self._client, project_uid=project_uid)
@@ -671,7 +680,7 @@ class AsyncClient(_by_hand.Awaited):
         client_identity_pem: str | Secret[str] | None = None,
         server_name: str | None = None,
         danger_accept_any_certificate: bool | None = None,
-        project: str | None = None,
+        project: str | palette.Project | palette.ProjectDetails | None = None,
         clock: Clock | None = None,
     ) -> None:
         """Creates a client without sending a request. If you omit the URL and the key, this is the same as `from_env`.
@@ -695,7 +704,8 @@ class AsyncClient(_by_hand.Awaited):
             server_name: The name to verify in the server's certificate, instead of the host in the URL.
             danger_accept_any_certificate: Disable certificate verification. Anyone who can intercept the connection can
                 then read the API key.
-            project: The name or UID of the project that calls apply to. By default, calls apply to the tenant.
+            project: The project, or the name or UID of the project, that calls apply to. By default, calls apply to the
+                tenant.
             clock: The clock that waits and timeouts use. Pass the simulator's clock in tests.
 
         Raises:
@@ -737,7 +747,7 @@ class AsyncClient(_by_hand.Awaited):
         client_identity_pem: str | Secret[str] | None = None,
         server_name: str | None = None,
         danger_accept_any_certificate: bool | None = None,
-        project: str | None = None,
+        project: str | palette.Project | palette.ProjectDetails | None = None,
         clock: Clock | None = None,
     ) -> Self:
         """Creates a client from the environment variables `PALETTE_URL`, `PALETTE_API_KEY` and, optionally, `PALETTE_PROJECT`. The keyword arguments are the same as the constructor's."""
@@ -930,10 +940,11 @@ class AsyncClient(_by_hand.Awaited):
     @keyed("get", "update", "set_ssh_keys", "set_ntp_servers", "create_node_pool", "node_pools", "machine_uids")
     def cloud_config(
         self,
-        uid: str | palette.CloudConfig | palette.CloudConfigSummary,
+        uid: str | palette.CloudConfig | palette.CloudConfigSummary | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
     ) -> palette.AsyncCloudConfigHandle:
-        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-        cluster's `spec.cloud_config_ref`.
+        """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+
+        Pass the cluster, its name or its UID, or the UID of the cloud configuration.
         """
         return palette.AsyncCloudConfigHandle(self._client, uid=uid)
 
@@ -990,6 +1001,8 @@ class AsyncClient(_by_hand.Awaited):
         "replace_namespace_limits",
         "delete_namespace",
         "update_namespace_limits",
+        "update_node_pool",
+        "wait_nodes",
         "node_pools",
         "add_node_pool",
         "scale_node_pool",
@@ -1062,7 +1075,7 @@ class AsyncClient(_by_hand.Awaited):
     )
     def cluster_profile(
         self,
-        uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
+        uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile,
     ) -> palette.AsyncClusterProfileHandle:
         """Operates on one cluster profile, identified by UID or as `name@version`."""
         return palette.AsyncClusterProfileHandle(self._client, uid=uid)
@@ -1113,6 +1126,7 @@ class AsyncClient(_by_hand.Awaited):
         "updates",
         "apply_updates",
         "wait_running",
+        "resize",
     )
     def gateway(self, uid: str | palette.Gateway) -> palette.AsyncGatewayHandle:
         """Operates on one Private Cloud Gateway, identified by UID or name.
@@ -1155,11 +1169,12 @@ class AsyncClient(_by_hand.Awaited):
     )
     def node_pool(
         self,
-        cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary,
+        cloud_config_uid: str | palette.CloudConfig | palette.CloudConfigSummary | palette.Cluster | palette.ClusterOverview | palette.ClusterSummary | palette.TemplateClusterName | palette.WorkspaceCluster,
         pool: str | palette.NodePool,
     ) -> palette.AsyncNodePoolHandle:
-        """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+        """Operates on one node pool, identified by its cluster and its name.
 
+        Pass the cluster, its name or its UID, or the UID of its cloud configuration.
         Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
         """
         return palette.AsyncNodePoolHandle(self._client, cloud_config_uid=cloud_config_uid, pool=pool)
@@ -1187,7 +1202,7 @@ class AsyncClient(_by_hand.Awaited):
     @keyed("list", "create", "update", "replace", "delete")
     def project_macros(
         self,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
     ) -> palette.AsyncProjectMacros:
         """Manages the macros of one project."""
         return palette.AsyncProjectMacros(self._client, project_uid=project_uid)

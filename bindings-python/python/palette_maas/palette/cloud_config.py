@@ -180,8 +180,9 @@ class NodeImage(Model):
 
 
 class CloudConfigHandle(Handle):
-    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-    cluster's `spec.cloud_config_ref`.
+    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+
+    Pass the cluster, its name or its UID, or the UID of the cloud configuration.
     """
 
     __slots__ = ()
@@ -294,7 +295,7 @@ class CloudConfigHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: palette.UpdateStrategyType | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -330,7 +331,8 @@ class CloudConfigHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
@@ -414,8 +416,9 @@ class CloudConfigHandle(Handle):
 
 
 class AsyncCloudConfigHandle(Handle):
-    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools. The UID is in the
-    cluster's `spec.cloud_config_ref`.
+    """Operates on a cluster's cloud configuration, which holds its MAAS settings and node pools.
+
+    Pass the cluster, its name or its UID, or the UID of the cloud configuration.
     """
 
     __slots__ = ()
@@ -528,7 +531,7 @@ class AsyncCloudConfigHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: palette.UpdateStrategyType | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -564,7 +567,8 @@ class AsyncCloudConfigHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker

@@ -9,6 +9,7 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
+from .._deprecated import deprecated
 from .._list import List
 from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
@@ -665,10 +666,11 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.BackupRequest:
-        """Waits until a requested backup has finished.
+        """Waits until a requested backup has finished. This does not wait for scheduled backups.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -774,10 +776,11 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Restore:
-        """Waits until a restore to this cluster has finished.
+        """Waits until a restore to this cluster has finished. This does not wait for the restored pods to become ready.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -925,14 +928,16 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
+        """Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
+        cluster stays running while it is scaled or repaved; use `ClusterHandle.wait_nodes` for those.
 
-        Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
-        The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
-        `ClusterHandle.approve_repave`.
+        A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as
+        progress, because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for
+        approval, because the cluster cannot progress until you call `ClusterHandle.approve_repave`.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -958,10 +963,12 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
+        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster. This does not wait for
+        MAAS to release and erase the cluster's machines.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -1438,7 +1445,8 @@ class ClusterHandle(Handle):
             lines: Maximum number of lines to collect from each log.
             node_logs: The paths of log files to collect from the nodes.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -1629,6 +1637,153 @@ class ClusterHandle(Handle):
         }, timeout)
 
     @checked
+    def update_node_pool(
+        self,
+        name: str,
+        *,
+        size: int | None = None,
+        min_size: int | None = None,
+        max_size: int | None = None,
+        workers_on_control_plane: bool | None = None,
+        min_cpu: int | None = None,
+        min_memory_mib: int | None = None,
+        min_disk_gib: int | None = None,
+        resource_pool: str | None = None,
+        zones: str | Sequence[str] | None = None,
+        tags: str | Sequence[str] | None = None,
+        architecture: palette.Architecture | None = None,
+        use_lxd_vm: bool | None = None,
+        network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
+        max_surge: str | None = None,
+        max_unavailable: str | None = None,
+        node_repave_interval: int | None = None,
+        skip_kubernetes_upgrade: palette.SkipKubernetesUpgrade | None = None,
+        taints: Sequence[palette.TaintOptions | Mapping[str, Any]] | None = None,
+        node_labels: Mapping[str, str] | None = None,
+        node_annotations: Mapping[str, str] | None = None,
+        resource_tags: Mapping[str, str] | None = None,
+        kubeadm_configuration: str | None = None,
+        cluster_api_configuration: str | None = None,
+        health_check_configuration: str | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> None:
+        """Changes the given settings of a node pool, and keeps all others. These settings replace the pool's nodes:
+        `min_cpu`, `min_memory_mib`, `min_disk_gib`, `resource_pool`, `zones`, `tags`, `architecture`, `use_lxd_vm`,
+        `network`, `kubeadm_configuration`, `cluster_api_configuration` and `health_check_configuration`. So can
+        disabling `skip_kubernetes_upgrade`.
+
+        Returns before the nodes change; wait with `ClusterHandle.wait_nodes`. The driver's `apply` also checks the
+        capacity and asks for your approval. Palette has no conditional update, so another client's edit of the pool
+        between this call's read and its write is lost.
+
+        Args:
+            size: The number of nodes. A minimum and a maximum that both equal the old size follow it.
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling. 0 turns autoscaling off.
+            workers_on_control_plane: Whether control plane nodes also run workloads.
+            min_cpu: Minimum number of CPU cores for each machine. Replaces the pool's nodes.
+            min_memory_mib: Minimum memory for each machine, in MiB. Replaces the pool's nodes.
+            min_disk_gib: Minimum disk size for each machine, in GiB. Replaces the pool's nodes.
+            resource_pool: The MAAS resource pool to allocate machines from. Replaces the pool's nodes.
+            zones: The complete list of MAAS availability zones. Replaces the pool's nodes.
+            tags: The complete list of MAAS tags that each machine must have. Replaces the pool's nodes.
+            architecture: The CPU architecture of the machines. Replaces the pool's nodes.
+            use_lxd_vm: Whether the nodes are LXD virtual machines. Replaces the pool's nodes.
+            network: The network settings, for nodes with static IP addresses. Replaces the pool's nodes.
+            update_strategy: The rolling update strategy: `expand_first`, `contract_first` or `custom`.
+            max_surge: Maximum number or percentage of extra nodes during an update. Custom strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. Custom strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
+                pools only.
+            skip_kubernetes_upgrade: Whether a worker pool skips Kubernetes upgrades. Disabling it replaces nodes that
+                have skipped one.
+            taints: The complete list of Kubernetes taints. An empty list removes all taints.
+            node_labels: The complete set of Kubernetes labels. An empty set removes all labels.
+            node_annotations: The complete set of Kubernetes annotations.
+            resource_tags: The complete set of tags for the pool's cloud resources.
+            kubeadm_configuration: YAML that overrides kubeadm settings, or an empty string for none. Replaces the
+                pool's nodes.
+            cluster_api_configuration: YAML that overrides Cluster API settings, or an empty string for none. Replaces
+                the pool's nodes.
+            health_check_configuration: YAML that overrides the machine health check, or an empty string for none.
+                Replaces the pool's nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool. `StateConflictError` while the cluster is being
+                provisioned.
+        """
+        self._client.invoke("ClusterHandle.update_node_pool", {
+            "uid": self.uid,
+            "name": name,
+            "size": size,
+            "min_size": min_size,
+            "max_size": max_size,
+            "workers_on_control_plane": workers_on_control_plane,
+            "min_cpu": min_cpu,
+            "min_memory_mib": min_memory_mib,
+            "min_disk_gib": min_disk_gib,
+            "resource_pool": resource_pool,
+            "zones": zones,
+            "tags": tags,
+            "architecture": architecture,
+            "use_lxd_vm": use_lxd_vm,
+            "network": network,
+            "update_strategy": update_strategy,
+            "max_surge": max_surge,
+            "max_unavailable": max_unavailable,
+            "node_repave_interval": node_repave_interval,
+            "skip_kubernetes_upgrade": skip_kubernetes_upgrade,
+            "taints": taints,
+            "node_labels": node_labels,
+            "node_annotations": node_annotations,
+            "resource_tags": resource_tags,
+            "kubeadm_configuration": kubeadm_configuration,
+            "cluster_api_configuration": cluster_api_configuration,
+            "health_check_configuration": health_check_configuration,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    def wait_nodes(
+        self,
+        *,
+        timeout: float | timedelta | None = None,
+        min_delay: float | timedelta | None = None,
+        max_delay: float | timedelta | None = None,
+        on_progress: Callable[[WaitProgress], object] | None = None,
+    ) -> list[palette.Machine]:
+        """Waits until each node pool has its size in ready nodes, and no node is leaving or awaits a repave. Returns
+        the nodes. Does not wait for packs to install, or for MAAS to release a machine. The default timeout is 6
+        hours.
+
+        Palette reports no version for a node. The wait therefore expects every node that is older than the cluster's
+        last upgrade to be replaced, until its pool has been quiet for its repave interval plus ten minutes. It warns
+        if it ends that way. An autoscaled pool may have any size within its bounds.
+
+        Args:
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
+
+        Raises:
+            `FailedStateError` if the cluster fails, is deleted or has a repave waiting for approval. `TimeoutError`,
+                with what remains, if the wait times out. `CancelledError` if it is cancelled.
+        """
+        return self._client.invoke("ClusterHandle.wait_nodes", {
+            "uid": self.uid,
+            "timeout": timeout,
+            "min_delay": min_delay,
+            "max_delay": max_delay,
+        }, on_progress=on_progress)
+
+    @checked
     def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
         """Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
         preparing the cluster.
@@ -1660,7 +1815,7 @@ class ClusterHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: palette.UpdateStrategyType | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -1676,7 +1831,7 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a node pool and returns its UID.
+        """Adds a node pool and returns its UID. Returns before the nodes exist; wait with `ClusterHandle.wait_nodes`.
 
         Args:
             name: The name of the node pool. Unique within the cluster.
@@ -1694,7 +1849,8 @@ class ClusterHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
@@ -1752,9 +1908,10 @@ class ClusterHandle(Handle):
 
     @checked
     def scale_node_pool(self, name: str, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Scales a node pool to `size` nodes.
+        """Scales a node pool to `size` nodes. Returns before the nodes change; wait with `ClusterHandle.wait_nodes`.
 
-        Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+        A minimum and a maximum that both equal the old size follow it. The driver's `apply` also checks the
+        capacity.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1799,8 +1956,8 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
-        `apply`.
+        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+        `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
 
         Args:
             description: A description of the cluster.
@@ -1820,6 +1977,7 @@ class ClusterHandle(Handle):
             "extra": extra,
         }, timeout)
 
+    @deprecated("Use `wait_running_and_healthy()`.")
     @checked
     def wait_running(
         self,
@@ -1829,12 +1987,12 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
-
-        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
+        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -1850,6 +2008,7 @@ class ClusterHandle(Handle):
             "max_delay": max_delay,
         }, on_progress=on_progress)
 
+    @deprecated("Use `wait_running_and_healthy()`.")
     @checked
     def wait_ready(
         self,
@@ -1859,12 +2018,12 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
-
-        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
+        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -1898,7 +2057,7 @@ class ClusterHandle(Handle):
     def update_profiles(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         apply: ApplyAction | None = None,
         resolve_notification: bool | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -1931,7 +2090,7 @@ class ClusterHandle(Handle):
     def replace_profiles(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         apply: ApplyAction | None = None,
         resolve_notification: bool | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -1964,7 +2123,7 @@ class ClusterHandle(Handle):
     @checked
     def remove_profiles(
         self,
-        profile_uids: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile],
+        profile_uids: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile],
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -2167,7 +2326,7 @@ class ClusterHandle(Handle):
 
     @checked
     def approve_repave(self, *, timeout: float | timedelta | None = None) -> None:
-        """Approves the pending repave.
+        """Approves the pending repave. Returns before any node is replaced; wait with `ClusterHandle.wait_nodes`.
 
         Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 
@@ -2183,7 +2342,7 @@ class ClusterHandle(Handle):
     def validate_repave(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.RepaveValidation:
@@ -2323,10 +2482,12 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ScanReports:
-        """Waits until the requested scans have finished and returns their reports.
+        """Waits until the requested scans have finished and returns their reports. This does not wait for scheduled
+        scans.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2434,6 +2595,7 @@ class ClusterHandle(Handle):
         """
         return self._client.invoke("ClusterHandle.sbom", {"uid": self.uid, "report": report, "image": image}, timeout)
 
+    @deprecated("Use `sbom()`.")
     @checked
     def software_bill(
         self,
@@ -2653,10 +2815,11 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.BackupRequest:
-        """Waits until a requested backup has finished.
+        """Waits until a requested backup has finished. This does not wait for scheduled backups.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2763,10 +2926,11 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Restore:
-        """Waits until a restore to this cluster has finished.
+        """Waits until a restore to this cluster has finished. This does not wait for the restored pods to become ready.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2915,14 +3079,16 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is both running and healthy. A cluster reaches Running before it becomes healthy.
+        """Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
+        cluster stays running while it is scaled or repaved; use `ClusterHandle.wait_nodes` for those.
 
-        Conditions that are not yet true are reported as progress, because Palette retries failed steps indefinitely.
-        The wait fails if a repave is waiting for approval, because the cluster cannot progress until you call
-        `ClusterHandle.approve_repave`.
+        A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as
+        progress, because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for
+        approval, because the cluster cannot progress until you call `ClusterHandle.approve_repave`.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -2949,10 +3115,12 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster.
+        """Waits until the cluster's state is `Deleted` or Palette no longer has the cluster. This does not wait for
+        MAAS to release and erase the cluster's machines.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3433,7 +3601,8 @@ class AsyncClusterHandle(Handle):
             lines: Maximum number of lines to collect from each log.
             node_logs: The paths of log files to collect from the nodes.
             extra: Additional request parameters that this version has no argument for.
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3628,6 +3797,154 @@ class AsyncClusterHandle(Handle):
         }, timeout)
 
     @checked
+    async def update_node_pool(
+        self,
+        name: str,
+        *,
+        size: int | None = None,
+        min_size: int | None = None,
+        max_size: int | None = None,
+        workers_on_control_plane: bool | None = None,
+        min_cpu: int | None = None,
+        min_memory_mib: int | None = None,
+        min_disk_gib: int | None = None,
+        resource_pool: str | None = None,
+        zones: str | Sequence[str] | None = None,
+        tags: str | Sequence[str] | None = None,
+        architecture: palette.Architecture | None = None,
+        use_lxd_vm: bool | None = None,
+        network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
+        max_surge: str | None = None,
+        max_unavailable: str | None = None,
+        node_repave_interval: int | None = None,
+        skip_kubernetes_upgrade: palette.SkipKubernetesUpgrade | None = None,
+        taints: Sequence[palette.TaintOptions | Mapping[str, Any]] | None = None,
+        node_labels: Mapping[str, str] | None = None,
+        node_annotations: Mapping[str, str] | None = None,
+        resource_tags: Mapping[str, str] | None = None,
+        kubeadm_configuration: str | None = None,
+        cluster_api_configuration: str | None = None,
+        health_check_configuration: str | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> None:
+        """Changes the given settings of a node pool, and keeps all others. These settings replace the pool's nodes:
+        `min_cpu`, `min_memory_mib`, `min_disk_gib`, `resource_pool`, `zones`, `tags`, `architecture`, `use_lxd_vm`,
+        `network`, `kubeadm_configuration`, `cluster_api_configuration` and `health_check_configuration`. So can
+        disabling `skip_kubernetes_upgrade`.
+
+        Returns before the nodes change; wait with `ClusterHandle.wait_nodes`. The driver's `apply` also checks the
+        capacity and asks for your approval. Palette has no conditional update, so another client's edit of the pool
+        between this call's read and its write is lost.
+
+        Args:
+            size: The number of nodes. A minimum and a maximum that both equal the old size follow it.
+            min_size: Minimum number of nodes when autoscaling.
+            max_size: Maximum number of nodes when autoscaling. 0 turns autoscaling off.
+            workers_on_control_plane: Whether control plane nodes also run workloads.
+            min_cpu: Minimum number of CPU cores for each machine. Replaces the pool's nodes.
+            min_memory_mib: Minimum memory for each machine, in MiB. Replaces the pool's nodes.
+            min_disk_gib: Minimum disk size for each machine, in GiB. Replaces the pool's nodes.
+            resource_pool: The MAAS resource pool to allocate machines from. Replaces the pool's nodes.
+            zones: The complete list of MAAS availability zones. Replaces the pool's nodes.
+            tags: The complete list of MAAS tags that each machine must have. Replaces the pool's nodes.
+            architecture: The CPU architecture of the machines. Replaces the pool's nodes.
+            use_lxd_vm: Whether the nodes are LXD virtual machines. Replaces the pool's nodes.
+            network: The network settings, for nodes with static IP addresses. Replaces the pool's nodes.
+            update_strategy: The rolling update strategy: `expand_first`, `contract_first` or `custom`.
+            max_surge: Maximum number or percentage of extra nodes during an update. Custom strategy only.
+            max_unavailable: Maximum number or percentage of unavailable nodes during an update. Custom strategy only.
+            node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
+                pools only.
+            skip_kubernetes_upgrade: Whether a worker pool skips Kubernetes upgrades. Disabling it replaces nodes that
+                have skipped one.
+            taints: The complete list of Kubernetes taints. An empty list removes all taints.
+            node_labels: The complete set of Kubernetes labels. An empty set removes all labels.
+            node_annotations: The complete set of Kubernetes annotations.
+            resource_tags: The complete set of tags for the pool's cloud resources.
+            kubeadm_configuration: YAML that overrides kubeadm settings, or an empty string for none. Replaces the
+                pool's nodes.
+            cluster_api_configuration: YAML that overrides Cluster API settings, or an empty string for none. Replaces
+                the pool's nodes.
+            health_check_configuration: YAML that overrides the machine health check, or an empty string for none.
+                Replaces the pool's nodes.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if there is no such cluster or pool. `StateConflictError` while the cluster is being
+                provisioned.
+        """
+        await self._client.invoke("ClusterHandle.update_node_pool", {
+            "uid": self.uid,
+            "name": name,
+            "size": size,
+            "min_size": min_size,
+            "max_size": max_size,
+            "workers_on_control_plane": workers_on_control_plane,
+            "min_cpu": min_cpu,
+            "min_memory_mib": min_memory_mib,
+            "min_disk_gib": min_disk_gib,
+            "resource_pool": resource_pool,
+            "zones": zones,
+            "tags": tags,
+            "architecture": architecture,
+            "use_lxd_vm": use_lxd_vm,
+            "network": network,
+            "update_strategy": update_strategy,
+            "max_surge": max_surge,
+            "max_unavailable": max_unavailable,
+            "node_repave_interval": node_repave_interval,
+            "skip_kubernetes_upgrade": skip_kubernetes_upgrade,
+            "taints": taints,
+            "node_labels": node_labels,
+            "node_annotations": node_annotations,
+            "resource_tags": resource_tags,
+            "kubeadm_configuration": kubeadm_configuration,
+            "cluster_api_configuration": cluster_api_configuration,
+            "health_check_configuration": health_check_configuration,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    async def wait_nodes(
+        self,
+        *,
+        timeout: float | timedelta | None = None,
+        min_delay: float | timedelta | None = None,
+        max_delay: float | timedelta | None = None,
+        on_progress: Callable[[WaitProgress], object] | None = None,
+    ) -> list[palette.Machine]:
+        """Waits until each node pool has its size in ready nodes, and no node is leaving or awaits a repave. Returns
+        the nodes. Does not wait for packs to install, or for MAAS to release a machine. The default timeout is 6
+        hours.
+
+        Palette reports no version for a node. The wait therefore expects every node that is older than the cluster's
+        last upgrade to be replaced, until its pool has been quiet for its repave interval plus ten minutes. It warns
+        if it ends that way. An autoscaled pool may have any size within its bounds.
+
+        Args:
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
+            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
+                5.
+            max_delay: Maximum delay between polls, in seconds. Default: 30.
+            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
+                ends.
+
+        Raises:
+            `FailedStateError` if the cluster fails, is deleted or has a repave waiting for approval. `TimeoutError`,
+                with what remains, if the wait times out. `CancelledError` if it is cancelled.
+        """
+        return await self._client.invoke("ClusterHandle.wait_nodes", {
+            "uid": self.uid,
+            "timeout": timeout,
+            "min_delay": min_delay,
+            "max_delay": max_delay,
+        }, on_progress=on_progress)
+
+    @checked
     async def node_pools(self, *, timeout: float | timedelta | None = None) -> list[palette.NodePool]:
         """Lists the cluster's node pools, including the control plane pool. The list is empty while Palette is still
         preparing the cluster.
@@ -3659,7 +3976,7 @@ class AsyncClusterHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: palette.NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: palette.UpdateStrategyType | None = None,
+        update_strategy: palette.UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -3675,7 +3992,7 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
-        """Adds a node pool and returns its UID.
+        """Adds a node pool and returns its UID. Returns before the nodes exist; wait with `ClusterHandle.wait_nodes`.
 
         Args:
             name: The name of the node pool. Unique within the cluster.
@@ -3693,7 +4010,8 @@ class AsyncClusterHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
@@ -3751,9 +4069,10 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def scale_node_pool(self, name: str, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Scales a node pool to `size` nodes.
+        """Scales a node pool to `size` nodes. Returns before the nodes change; wait with `ClusterHandle.wait_nodes`.
 
-        Returns before the nodes change. To check the capacity and wait for the nodes, use the driver's `apply`.
+        A minimum and a maximum that both equal the old size follow it. The driver's `apply` also checks the
+        capacity.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3802,8 +4121,8 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use the driver's
-        `apply`.
+        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+        `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
 
         Args:
             description: A description of the cluster.
@@ -3823,6 +4142,7 @@ class AsyncClusterHandle(Handle):
             "extra": extra,
         }, timeout)
 
+    @deprecated("Use `wait_running_and_healthy()`.")
     @checked
     async def wait_running(
         self,
@@ -3832,12 +4152,12 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
-
-        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
+        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3854,6 +4174,7 @@ class AsyncClusterHandle(Handle):
             "max_delay": max_delay,
         }, on_progress=on_progress)
 
+    @deprecated("Use `wait_running_and_healthy()`.")
     @checked
     async def wait_ready(
         self,
@@ -3863,12 +4184,12 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`.
-
-        A cluster stays running while a pool is scaled, so this does not wait for new nodes.
+        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
+        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -3903,7 +4224,7 @@ class AsyncClusterHandle(Handle):
     async def update_profiles(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         apply: ApplyAction | None = None,
         resolve_notification: bool | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -3936,7 +4257,7 @@ class AsyncClusterHandle(Handle):
     async def replace_profiles(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         apply: ApplyAction | None = None,
         resolve_notification: bool | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -3969,7 +4290,7 @@ class AsyncClusterHandle(Handle):
     @checked
     async def remove_profiles(
         self,
-        profile_uids: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile],
+        profile_uids: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile],
         *,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -4183,7 +4504,7 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def approve_repave(self, *, timeout: float | timedelta | None = None) -> None:
-        """Approves the pending repave.
+        """Approves the pending repave. Returns before any node is replaced; wait with `ClusterHandle.wait_nodes`.
 
         Calls `PATCH /v1/spectroclusters/{uid}/repave/approve`.
 
@@ -4199,7 +4520,7 @@ class AsyncClusterHandle(Handle):
     async def validate_repave(
         self,
         *,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> palette.RepaveValidation:
@@ -4339,10 +4660,12 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ScanReports:
-        """Waits until the requested scans have finished and returns their reports.
+        """Waits until the requested scans have finished and returns their reports. This does not wait for scheduled
+        scans.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -4467,6 +4790,7 @@ class AsyncClusterHandle(Handle):
             "image": image,
         }, timeout)
 
+    @deprecated("Use `sbom()`.")
     @checked
     async def software_bill(
         self,
@@ -4637,7 +4961,7 @@ class Clusters(Calls):
         domain: str,
         labels: Mapping[str, str] | None = None,
         annotations: Mapping[str, str] | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         node_pools: Sequence[palette.NodePoolOptions | Mapping[str, Any]] | None = None,
         ntp_servers: str | Sequence[str] | None = None,
         ssh_keys: str | Sequence[str] | None = None,
@@ -4673,7 +4997,8 @@ class Clusters(Calls):
             labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
                 tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
             annotations: The annotations of the cluster.
-            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles. Give each as
+                `name@version`, or with its options.
             node_pools: The node pools. One of them must be the control plane pool.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -4740,7 +5065,7 @@ class Clusters(Calls):
         domain: str,
         labels: Mapping[str, str] | None = None,
         annotations: Mapping[str, str] | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         node_pools: Sequence[palette.NodePoolOptions | Mapping[str, Any]] | None = None,
         ntp_servers: str | Sequence[str] | None = None,
         ssh_keys: str | Sequence[str] | None = None,
@@ -4775,7 +5100,8 @@ class Clusters(Calls):
             labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
                 tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
             annotations: The annotations of the cluster.
-            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles. Give each as
+                `name@version`, or with its options.
             node_pools: The node pools. One of them must be the control plane pool.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -4882,7 +5208,7 @@ class Clusters(Calls):
         *,
         name: str,
         cloud_type: str,
-        profiles: Sequence[palette.DefinedProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.DefinedProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:
@@ -5135,7 +5461,7 @@ class AsyncClusters(Calls):
         domain: str,
         labels: Mapping[str, str] | None = None,
         annotations: Mapping[str, str] | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         node_pools: Sequence[palette.NodePoolOptions | Mapping[str, Any]] | None = None,
         ntp_servers: str | Sequence[str] | None = None,
         ssh_keys: str | Sequence[str] | None = None,
@@ -5171,7 +5497,8 @@ class AsyncClusters(Calls):
             labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
                 tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
             annotations: The annotations of the cluster.
-            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles. Give each as
+                `name@version`, or with its options.
             node_pools: The node pools. One of them must be the control plane pool.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -5238,7 +5565,7 @@ class AsyncClusters(Calls):
         domain: str,
         labels: Mapping[str, str] | None = None,
         annotations: Mapping[str, str] | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         node_pools: Sequence[palette.NodePoolOptions | Mapping[str, Any]] | None = None,
         ntp_servers: str | Sequence[str] | None = None,
         ssh_keys: str | Sequence[str] | None = None,
@@ -5273,7 +5600,8 @@ class AsyncClusters(Calls):
             labels: The labels of the cluster. The Palette console shows the label `env` with the value `prod` as the
                 tag `env:prod`. A label with the value `spectro__tag` appears as a tag with only its name.
             annotations: The annotations of the cluster.
-            profiles: The cluster profiles: one infrastructure profile and any add-on profiles.
+            profiles: The cluster profiles: one infrastructure profile and any add-on profiles. Give each as
+                `name@version`, or with its options.
             node_pools: The node pools. One of them must be the control plane pool.
             ntp_servers: NTP servers that override those in the OS image.
             ssh_keys: The SSH public keys to install for the `spectro` user on each node.
@@ -5380,7 +5708,7 @@ class AsyncClusters(Calls):
         *,
         name: str,
         cloud_type: str,
-        profiles: Sequence[palette.DefinedProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.DefinedProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> bytes:

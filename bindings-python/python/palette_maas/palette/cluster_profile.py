@@ -115,6 +115,11 @@ class ClusterProfile(Model):
         return self._get("packs")
 
     @other_name
+    def has_unpublished_changes(self) -> bool:
+        """Whether the draft differs from the published content, which is all that clusters get. In a list, a change of only pack values does not show."""
+        return self._get("has_unpublished_changes")
+
+    @other_name
     def kubernetes_version(self) -> str | None:
         """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
         return self._get("kubernetes_version")
@@ -236,6 +241,11 @@ class ClusterProfileSummary(Model):
     def packs(self) -> list[palette.Pack]:
         """The profile's packs."""
         return self._get("packs")
+
+    @other_name
+    def has_unpublished_changes(self) -> bool:
+        """Whether the draft differs from the published content, which is all that clusters get. In a list, a change of only pack values does not show."""
+        return self._get("has_unpublished_changes")
 
     @other_name
     def kubernetes_version(self) -> str | None:
@@ -500,9 +510,9 @@ class ProfileNameSpec(Model):
 class ProfileOptions(TypedDict):
     """A profile to attach to a cluster, with cluster-specific values. Mirrors `v1SpectroClusterProfileEntity`."""
 
-    uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile
-    """The UID of the profile."""
-    replaces: NotRequired[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile]
+    uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile
+    """The profile, its UID or `name@version`."""
+    replaces: NotRequired[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile]
     """The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
     second time.
     """
@@ -724,7 +734,7 @@ class ClusterProfileHandle(Handle):
         self,
         *,
         name: str,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | None = None,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles | None = None,
         scope: Scope | None = None,
         version: str | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -1142,7 +1152,7 @@ class AsyncClusterProfileHandle(Handle):
         self,
         *,
         name: str,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles | None = None,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles | None = None,
         scope: Scope | None = None,
         version: str | None = None,
         extra: Mapping[str, Any] | None = None,
@@ -1450,7 +1460,7 @@ class ClusterProfiles(Calls):
     @checked
     def get(
         self,
-        uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile,
+        uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile,
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
@@ -1623,7 +1633,7 @@ class ClusterProfiles(Calls):
     @checked
     def delete_many(
         self,
-        uids: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile],
+        uids: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile],
         *,
         timeout: float | timedelta | None = None,
     ) -> BulkDeletion:
@@ -1706,7 +1716,7 @@ class AsyncClusterProfiles(Calls):
     @checked
     async def get(
         self,
-        uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile,
+        uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile,
         *,
         timeout: float | timedelta | None = None,
     ) -> ClusterProfile:
@@ -1885,7 +1895,7 @@ class AsyncClusterProfiles(Calls):
     @checked
     async def delete_many(
         self,
-        uids: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ProfileName | palette.ProfileSummary | palette.TemplateProfile],
+        uids: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile | Sequence[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile],
         *,
         timeout: float | timedelta | None = None,
     ) -> BulkDeletion:

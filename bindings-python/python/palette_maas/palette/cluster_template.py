@@ -246,7 +246,7 @@ class ClusterTemplateSummaryStatus(Model):
 class ProfileClusterValues(TypedDict):
     """The per-cluster values for the variables of one profile. Mirrors `v1ClusterTemplateProfileVariablesGroup`."""
 
-    uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
+    uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile
     """The UID of the cluster profile."""
     variables: NotRequired[Sequence[VariableClusterValues | Mapping[str, Any]]]
     """The variables of the profile."""
@@ -369,7 +369,7 @@ class TemplateProfile(Model):
 class TemplateProfileOptions(TypedDict):
     """A cluster profile in a template, with its variable values. Mirrors `v1ClusterTemplateProfile`."""
 
-    uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | TemplateProfile
+    uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile
     """The UID of the cluster profile."""
     variables: NotRequired[Sequence[TemplateVariableOptions | Mapping[str, Any]]]
     """The variables of the profile."""
@@ -501,7 +501,7 @@ class ClusterTemplates(Calls):
         name_contains: str = ANY,
         clouds: Cloud | Sequence[Cloud] = ANY,
         policy_uid: str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy = ANY,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles = ANY,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles = ANY,
         tags: str | Sequence[str] = ANY,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -557,8 +557,8 @@ class ClusterTemplates(Calls):
         annotations: Mapping[str, str] | None = None,
         labels: Mapping[str, str] | None = None,
         cloud_type: str | None = None,
-        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any]] | None = None,
-        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any]] | None = None,
+        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any] | str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy] | None = None,
+        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -626,7 +626,7 @@ class ClusterTemplates(Calls):
         self,
         uid: str | ClusterTemplate | ClusterTemplateSummary | palette.TemplateReference | palette.TemplateUse,
         *,
-        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any]] | None = None,
+        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any] | str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -655,7 +655,7 @@ class ClusterTemplates(Calls):
         self,
         uid: str | ClusterTemplate | ClusterTemplateSummary | palette.TemplateReference | palette.TemplateUse,
         *,
-        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -752,7 +752,7 @@ class AsyncClusterTemplates(Calls):
         name_contains: str = ANY,
         clouds: Cloud | Sequence[Cloud] = ANY,
         policy_uid: str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy = ANY,
-        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles = ANY,
+        project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles = ANY,
         tags: str | Sequence[str] = ANY,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -808,8 +808,8 @@ class AsyncClusterTemplates(Calls):
         annotations: Mapping[str, str] | None = None,
         labels: Mapping[str, str] | None = None,
         cloud_type: str | None = None,
-        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any]] | None = None,
-        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any]] | None = None,
+        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any] | str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy] | None = None,
+        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -877,7 +877,7 @@ class AsyncClusterTemplates(Calls):
         self,
         uid: str | ClusterTemplate | ClusterTemplateSummary | palette.TemplateReference | palette.TemplateUse,
         *,
-        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any]] | None = None,
+        policies: Sequence[TemplatePolicyOptions | Mapping[str, Any] | str | palette.MaintenancePolicy | palette.MaintenancePolicySummary | TemplatePolicy] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -906,7 +906,7 @@ class AsyncClusterTemplates(Calls):
         self,
         uid: str | ClusterTemplate | ClusterTemplateSummary | palette.TemplateReference | palette.TemplateUse,
         *,
-        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[TemplateProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | TemplateProfile] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:

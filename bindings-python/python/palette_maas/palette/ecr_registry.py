@@ -428,7 +428,8 @@ class EcrRegistries(Calls):
         """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -752,7 +753,8 @@ class AsyncEcrRegistries(Calls):
         """Waits until the registry has finished synchronizing.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

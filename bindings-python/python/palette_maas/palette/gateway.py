@@ -382,7 +382,7 @@ class GatewayHandle(Handle):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool | None = None,
         cluster_api_configuration: str | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         settings: palette.ClusterSettings | Mapping[str, Any] | None = None,
         zones: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
@@ -455,7 +455,7 @@ class GatewayHandle(Handle):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool | None = None,
         cluster_api_configuration: str | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         settings: palette.ClusterSettings | Mapping[str, Any] | None = None,
         zones: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
@@ -467,8 +467,8 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
-        nodes.
+        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+        nodes, use `GatewayHandle.resize`.
 
         To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
 
@@ -610,9 +610,12 @@ class GatewayHandle(Handle):
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
         """Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
+        This does not wait for the new nodes of a resize, because the gateway stays running; use
+        `ClusterHandle.wait_nodes` on the gateway's cluster for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -627,6 +630,23 @@ class GatewayHandle(Handle):
             "min_delay": min_delay,
             "max_delay": max_delay,
         }, on_progress=on_progress)
+
+    @checked
+    def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
+        """Scales the gateway from 1 node to 3, and keeps its other settings. Returns before the new nodes exist.
+
+        To wait for them, call `ClusterHandle.wait_nodes` in the tenant scope, on the cluster in the gateway's
+        `spec.spectro_cluster_uid`. This call does not check that MAAS has free machines.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `ForbiddenError`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BadRequestError`,
+                with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3. `StateConflictError` if Palette manages no
+                nodes for the gateway.
+        """
+        self._client.invoke("GatewayHandle.resize", {"uid": self.uid, "size": size}, timeout)
 
 
 class AsyncGatewayHandle(Handle):
@@ -815,7 +835,7 @@ class AsyncGatewayHandle(Handle):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool | None = None,
         cluster_api_configuration: str | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         settings: palette.ClusterSettings | Mapping[str, Any] | None = None,
         zones: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
@@ -888,7 +908,7 @@ class AsyncGatewayHandle(Handle):
         ssh_keys: str | Sequence[str] | None = None,
         static_ip: bool | None = None,
         cluster_api_configuration: str | None = None,
-        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any]] | None = None,
+        profiles: Sequence[palette.ProfileOptions | Mapping[str, Any] | str | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile] | None = None,
         settings: palette.ClusterSettings | Mapping[str, Any] | None = None,
         zones: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
@@ -900,8 +920,8 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
-        nodes.
+        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+        nodes, use `GatewayHandle.resize`.
 
         To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
 
@@ -1043,9 +1063,12 @@ class AsyncGatewayHandle(Handle):
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
         """Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
+        This does not wait for the new nodes of a resize, because the gateway stays running; use
+        `ClusterHandle.wait_nodes` on the gateway's cluster for those.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -1061,6 +1084,23 @@ class AsyncGatewayHandle(Handle):
             "min_delay": min_delay,
             "max_delay": max_delay,
         }, on_progress=on_progress)
+
+    @checked
+    async def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
+        """Scales the gateway from 1 node to 3, and keeps its other settings. Returns before the new nodes exist.
+
+        To wait for them, call `ClusterHandle.wait_nodes` in the tenant scope, on the cluster in the gateway's
+        `spec.spectro_cluster_uid`. This call does not check that MAAS has free machines.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `ForbiddenError`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BadRequestError`,
+                with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3. `StateConflictError` if Palette manages no
+                nodes for the gateway.
+        """
+        await self._client.invoke("GatewayHandle.resize", {"uid": self.uid, "size": size}, timeout)
 
 
 class Gateways(Calls):

@@ -489,10 +489,12 @@ class HelmRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the registry has finished synchronizing.
+        """Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+        begun.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -789,10 +791,12 @@ class AsyncHelmRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the registry has finished synchronizing.
+        """Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+        begun.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

@@ -59,6 +59,16 @@ A newer server may return other values.
 * `OverrideScaling`: A custom strategy that uses `max_surge` and `max_unavailable`.
 """
 
+UpdateStrategyTypeName = Literal[
+    "OverrideScaling",
+    "RollingUpdateScaleIn",
+    "RollingUpdateScaleOut",
+    "contract_first",
+    "custom",
+    "expand_first",
+]
+"""A `UpdateStrategyType` as an argument: either its display name or its name in the API."""
+
 
 class InstanceType(Model):
     """The minimum CPU, memory and disk that a machine must have. Mirrors `v1MaasInstanceType`."""
@@ -318,8 +328,8 @@ class NodePoolOptions(TypedDict):
     """Whether the nodes are LXD virtual machines."""
     network: NotRequired[NodePoolNetworkOptions | Mapping[str, Any]]
     """The network settings, for nodes with static IP addresses."""
-    update_strategy: NotRequired[UpdateStrategyType]
-    """The rolling update strategy. Default: Expand First."""
+    update_strategy: NotRequired[UpdateStrategyTypeName]
+    """The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand First."""
     max_surge: NotRequired[str]
     """Maximum number or percentage of extra nodes during an update. `Custom` strategy only."""
     max_unavailable: NotRequired[str]
@@ -429,8 +439,9 @@ class UpdateStrategy(Model):
 
 
 class NodePoolHandle(Handle):
-    """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+    """Operates on one node pool, identified by its cluster and its name.
 
+    Pass the cluster, its name or its UID, or the UID of its cloud configuration.
     Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
     """
 
@@ -483,7 +494,7 @@ class NodePoolHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: UpdateStrategyType | None = None,
+        update_strategy: UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -499,7 +510,8 @@ class NodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
+        """Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change
+        only some settings, use `ClusterHandle.update_node_pool`. Otherwise, start from the values that
         `NodePoolHandle.get` returns.
 
         To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
@@ -522,7 +534,8 @@ class NodePoolHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
@@ -598,7 +611,8 @@ class NodePoolHandle(Handle):
 
     @checked
     def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Scales the node pool to `size` nodes without changing other settings.
+        """Scales the node pool to `size` nodes without changing other settings. A minimum and a maximum that both equal
+        the old size follow it. Returns before the nodes change; wait with `ClusterHandle.wait_nodes`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -720,11 +734,12 @@ class NodePoolHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Machine:
-        """Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordon_machine` and
-        `NodePoolHandle.uncordon_machine`.
+        """Waits until a cordon or uncordon operation has finished. This does not wait for evicted pods to start on
+        other nodes. See `NodePoolHandle.cordon_machine` and `NodePoolHandle.uncordon_machine`.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -745,8 +760,9 @@ class NodePoolHandle(Handle):
 
 
 class AsyncNodePoolHandle(Handle):
-    """Operates on one node pool, identified by its cluster's cloud configuration UID and its name.
+    """Operates on one node pool, identified by its cluster and its name.
 
+    Pass the cluster, its name or its UID, or the UID of its cloud configuration.
     Use the handle to resize, update or delete the pool, and to list, cordon or delete its machines.
     """
 
@@ -799,7 +815,7 @@ class AsyncNodePoolHandle(Handle):
         tags: str | Sequence[str] | None = None,
         use_lxd_vm: bool = False,
         network: NodePoolNetworkOptions | Mapping[str, Any] | None = None,
-        update_strategy: UpdateStrategyType | None = None,
+        update_strategy: UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
         max_unavailable: str | None = None,
         node_repave_interval: int | None = None,
@@ -815,7 +831,8 @@ class AsyncNodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
+        """Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change
+        only some settings, use `ClusterHandle.update_node_pool`. Otherwise, start from the values that
         `NodePoolHandle.get` returns.
 
         To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
@@ -838,7 +855,8 @@ class AsyncNodePoolHandle(Handle):
             tags: The MAAS tags that each machine must have. All must match.
             use_lxd_vm: Whether the nodes are LXD virtual machines.
             network: The network settings, for nodes with static IP addresses.
-            update_strategy: The rolling update strategy. Default: Expand First.
+            update_strategy: The rolling update strategy, such as `expand_first` or `contract_first`. Default: Expand
+                First.
             max_surge: Maximum number or percentage of extra nodes during an update. `Custom` strategy only.
             max_unavailable: Maximum number or percentage of unavailable nodes during an update. `Custom` strategy only.
             node_repave_interval: How long a new node must be ready before the next node is replaced, in seconds. Worker
@@ -914,7 +932,8 @@ class AsyncNodePoolHandle(Handle):
 
     @checked
     async def resize(self, size: int, *, timeout: float | timedelta | None = None) -> None:
-        """Scales the node pool to `size` nodes without changing other settings.
+        """Scales the node pool to `size` nodes without changing other settings. A minimum and a maximum that both equal
+        the old size follow it. Returns before the nodes change; wait with `ClusterHandle.wait_nodes`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1036,11 +1055,12 @@ class AsyncNodePoolHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.Machine:
-        """Waits until a cordon or uncordon operation has finished. See `NodePoolHandle.cordon_machine` and
-        `NodePoolHandle.uncordon_machine`.
+        """Waits until a cordon or uncordon operation has finished. This does not wait for evicted pods to start on
+        other nodes. See `NodePoolHandle.cordon_machine` and `NodePoolHandle.uncordon_machine`.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

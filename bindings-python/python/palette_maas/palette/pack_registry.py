@@ -312,10 +312,12 @@ class PackRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the registry has finished synchronizing.
+        """Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+        begun.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.
@@ -469,10 +471,12 @@ class AsyncPackRegistries(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.RegistrySync:
-        """Waits until the registry has finished synchronizing.
+        """Waits until the registry has finished synchronizing. This does not wait for a synchronization that has not
+        begun.
 
         Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
+            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
+                above.
             min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
                 5.
             max_delay: Maximum delay between polls, in seconds. Default: 30.

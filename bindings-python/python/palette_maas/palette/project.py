@@ -322,7 +322,7 @@ class Projects(Calls):
     @checked
     def replace_alert(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         component: str,
         *,
         channels: Sequence[palette.AlertChannelOptions | Mapping[str, Any]] | None = None,
@@ -378,7 +378,7 @@ class Projects(Calls):
     @checked
     def get(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         timeout: float | timedelta | None = None,
     ) -> ProjectDetails:
@@ -434,7 +434,7 @@ class Projects(Calls):
     @checked
     def update(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         name: str,
         annotations: Mapping[str, str] | None = None,
@@ -478,7 +478,7 @@ class Projects(Calls):
     @checked
     def delete(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         deleting_minutes: int | None = None,
         provisioning_minutes: int | None = None,
@@ -514,7 +514,7 @@ class Projects(Calls):
     @checked
     def cluster_settings(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ProjectClusterSettings:
@@ -533,7 +533,7 @@ class Projects(Calls):
     @checked
     def set_remediation(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         is_disabled: bool = False,
         is_enabled: bool = False,
@@ -571,7 +571,7 @@ class AsyncProjects(Calls):
     @checked
     async def replace_alert(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         component: str,
         *,
         channels: Sequence[palette.AlertChannelOptions | Mapping[str, Any]] | None = None,
@@ -627,7 +627,7 @@ class AsyncProjects(Calls):
     @checked
     async def get(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         timeout: float | timedelta | None = None,
     ) -> ProjectDetails:
@@ -683,7 +683,7 @@ class AsyncProjects(Calls):
     @checked
     async def update(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         name: str,
         annotations: Mapping[str, str] | None = None,
@@ -727,7 +727,7 @@ class AsyncProjects(Calls):
     @checked
     async def delete(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         deleting_minutes: int | None = None,
         provisioning_minutes: int | None = None,
@@ -763,7 +763,7 @@ class AsyncProjects(Calls):
     @checked
     async def cluster_settings(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         timeout: float | timedelta | None = None,
     ) -> palette.ProjectClusterSettings:
@@ -782,7 +782,7 @@ class AsyncProjects(Calls):
     @checked
     async def set_remediation(
         self,
-        uid: str | Project | ProjectDetails | palette.ProjectWorkspaceRoles,
+        uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
         is_disabled: bool = False,
         is_enabled: bool = False,

@@ -184,7 +184,7 @@ class RoleStatus(Model):
 class RolesInProject(TypedDict):
     """The roles of a user or a team in one project. Mirrors `v1ProjectRolesPatch.projects`."""
 
-    project_uid: str | palette.Project | palette.ProjectDetails | palette.ProjectWorkspaceRoles
+    project_uid: str | palette.Project | palette.ProjectDetails | ProjectRoles | palette.ProjectWorkspaceRoles
     """The UID of the project in which the roles apply."""
     roles: NotRequired[str | Role | Sequence[str | Role]]
     """The UIDs of the roles to assign in the project."""

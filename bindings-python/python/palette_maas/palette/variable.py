@@ -130,7 +130,7 @@ class ClusterVariables(Model):
 class ProfileValuesOptions(TypedDict):
     """Values for the variables of one profile on a cluster. Mirrors `v1SpectroClusterVariableUpdateEntity`."""
 
-    profile_uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
+    profile_uid: str | palette.AttachedProfile | palette.ClusterProfile | palette.ClusterProfileSummary | palette.ClusterProfileTemplate | palette.ClusterProfileVersion | palette.ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The UID of the cluster profile that defines the variables."""
     variables: NotRequired[Sequence[palette.Variable | Mapping[str, Any]]]
     """The variables and the values to set."""

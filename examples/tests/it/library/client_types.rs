@@ -656,6 +656,7 @@ call_options! {
     palette::NewManifestOptions,
     palette::NodePoolNetworkOptions,
     palette::NodePoolOptions,
+    palette::NodePoolUpdate,
     palette::NotificationFilter,
     palette::NotificationSearch,
     palette::OsPatchPolicy,

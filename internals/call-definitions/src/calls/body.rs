@@ -54,6 +54,22 @@ pub(super) fn resolve_arguments(
 }
 
 impl CallFunction {
+    /// Makes the errors of a `#[replaces]` call say that it replaces the whole object. `call` is `Class.function`.
+    pub(super) fn explain_replacement(&mut self, call: &str) {
+        let Ok(body) = &self.body else { return };
+        let mut explaining = Group::new(
+            Delimiter::Brace,
+            quote! {
+                let sent = #body;
+                ::sdk_transport::call::Call::new(async move {
+                    sent.await.map_err(|error| crate::replacing::explain(#call, error))
+                })
+            },
+        );
+        explaining.set_span(body.span());
+        self.body = Ok(explaining);
+    }
+
     /// Moves the body to a new private function, and returns that function. The original function becomes a wrapper
     /// whose future owns all arguments, and runs `resolve` on them first.
     pub(super) fn extract_body(&mut self, arguments: &[Argument], resolve: &TokenStream) -> Self {

@@ -285,6 +285,9 @@ impl Expansion<'_> {
                 self.emitted
                     .push(function.extract_body(&parsed_arguments, &resolve));
             }
+            if replaces {
+                function.explain_replacement(&format!("{}.{name}", self.class));
+            }
             // The future owns all its data, so callers can spawn, join or race it.
             function.signature.asyncness = None;
             function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#output>);

@@ -70,6 +70,22 @@ pub struct Limit {
 }
 
 impl Definition {
+    /// Returns the name to use instead, if the call exists only for earlier programs.
+    #[doc(hidden)]
+    pub fn superseded_by(&self) -> Option<&'static str> {
+        match self.name {
+            "cluster.wait_ready" | "cluster.wait_running" => Some("wait_running_and_healthy"),
+            "scan.software_bill" => Some("sbom"),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the call is a stream that has no natural end. Such a call polls, so it declares no request.
+    #[doc(hidden)]
+    pub const fn is_endless(&self) -> bool {
+        matches!(self.answer, Type::Pages(_)) && self.operation.is_none()
+    }
+
     /// Iterates over the call's arguments, excluding the handle's keys. Options structs are flattened into their
     /// fields.
     pub fn fields(&self) -> impl Iterator<Item = &'static Field> {
@@ -221,6 +237,16 @@ pub trait Api: Clone + Send + Sync + 'static {
         true
     }
 
+    /// The models that carry settings of their own. Passing one in place of options would drop those settings.
+    #[doc(hidden)]
+    const MODELS_WITH_SETTINGS: &'static [&'static str] = &[];
+
+    /// Adds what the client knows about a call, such as `Projects.update`, to its error.
+    #[doc(hidden)]
+    fn explain_error(_call: &str, error: Error) -> Error {
+        error
+    }
+
     /// Returns a hint on how to find the result of an interrupted operation, such as `machine.allocate`, if a plain
     /// list would not show it.
     fn where_to_look(_operation: &str) -> Option<crate::Message> {
@@ -264,7 +290,12 @@ pub fn find<A: Api>(name: &str) -> Result<(&'static [Field], &'static Entry<A>),
 ///
 /// # Errors
 /// [`InvalidInput`](ErrorKind::InvalidInput) if the arguments are invalid, or any error from the call.
-pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Result<Answer, Error> {
+pub async fn invoke<A: Api>(client: A, name: &str, given: CallArgs) -> Result<Answer, Error> {
+    let answer = run_call(client, name, given).await;
+    answer.map_err(|error| A::explain_error(name, error))
+}
+
+async fn run_call<A: Api>(client: A, name: &str, mut given: CallArgs) -> Result<Answer, Error> {
     let (keys, entry) = find::<A>(name)?;
     let definition = &entry.definition;
     match entry.by_hand {
@@ -280,7 +311,7 @@ pub async fn invoke<A: Api>(client: A, name: &str, mut given: CallArgs) -> Resul
     }
 }
 
-/// Whether a call or an option has this name only for existing programs, so that help and references omit it.
+/// Whether an option has this name only for existing programs, so that help, hints and references omit it.
 pub fn is_former_name(name: &str) -> bool {
-    matches!(name, "at_once" | "software_bill")
+    matches!(name, "agreed" | "at_once" | "despite_blockers")
 }

@@ -10,6 +10,8 @@ mod block;
 mod decode;
 mod field_names;
 mod interrupted;
+#[doc(hidden)]
+pub mod method_hints;
 mod model;
 mod normalize;
 mod property;
@@ -17,6 +19,7 @@ mod reference;
 mod request;
 mod resolve;
 mod schema;
+mod shorthand;
 mod slot;
 
 #[doc(hidden)]
@@ -42,6 +45,8 @@ pub use model::{
 };
 pub use normalize::{defaults, normal, normal_element, part};
 pub use property::Property;
+#[doc(hidden)]
+pub use reference::key_of_object;
 pub use reference::{KIND, key_of, kinds, unmarked};
 pub use request::{Request, put};
 pub use resolve::{

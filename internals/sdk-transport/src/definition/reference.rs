@@ -50,7 +50,7 @@ impl Record {
     }
 
     /// Returns whether an object tagged with `kinds` can identify an instance of this record.
-    fn accepts_any_kind_of<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
+    pub(super) fn accepts_any_kind_of<'a>(&self, mut kinds: impl Iterator<Item = &'a str>) -> bool {
         // Palette's models of MAAS objects have a prefix, as in `MaasZone`.
         let shown = format!("::Maas{}", self.name);
         kinds.any(|kind| {
@@ -150,7 +150,7 @@ pub(super) fn objects_to_keys(
     }
 }
 
-fn with_article(name: &str) -> String {
+pub(super) fn with_article(name: &str) -> String {
     let article = if name.starts_with(['A', 'E', 'I', 'O']) {
         "an"
     } else {
@@ -243,6 +243,15 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
         Type::Key => to_parameter_text(&key).into(),
         _ => key,
     })
+}
+
+/// Returns the key of an object of type `R`, for an argument that belongs to no call. Other values stay as they are.
+///
+/// # Errors
+/// Fails if the value is an object of another type.
+pub fn key_of_object<R: super::Recorded>(name: &str, given: Value) -> Result<Value, Error> {
+    let place = ArgPath::Name(&ArgPath::Root, name);
+    objects_to_keys(&[R::record], &Type::Text, given, &place)
 }
 
 /// Returns the type metadata of all responses, for languages that represent them as plain objects.

@@ -147,22 +147,19 @@ impl Definition {
         mut given: Map<String, Value>,
         writer: &mut RequestWriter,
     ) -> Result<(), Error> {
-        let mut known = vec![];
-        // Also recognize the API's own field names, which users know from the vendor's tools.
-        let mut others = vec![];
-        let other = |field: &'static Field| (field.wire, field.name);
+        let mut fields = vec![];
+        let mut other_names = vec![];
 
         for argument in arguments {
             match as_options_record(&argument.kind) {
                 Some((record, options)) => {
-                    known.extend(record.fields.iter().map(|field| field.name));
-                    others.extend(record.fields.iter().map(other));
-                    known.push("extra");
+                    fields.extend(record.fields);
+                    other_names.push("extra");
                     writer.write_options(record, options, &mut given)?;
                 }
                 None if matches!(argument.kind, Type::Wait) => {
                     for name in ["timeout", "min_delay", "max_delay"] {
-                        known.push(name);
+                        other_names.push(name);
                         let place = ArgPath::Name(&ArgPath::Root, name);
                         match given.remove(name) {
                             None | Some(Value::Null | Value::Number(_)) => {}
@@ -171,15 +168,14 @@ impl Definition {
                     }
                 }
                 None => {
-                    known.push(argument.name);
-                    others.push(other(argument));
+                    fields.push(argument);
                     writer.write_argument(argument, &mut given)?;
                 }
             }
         }
 
         match given.keys().next() {
-            Some(name) => Err(input::unknown_among(name, &known, &others)),
+            Some(name) => Err(unknown_option(name, &fields, &other_names)),
             None => Ok(()),
         }
     }
@@ -265,6 +261,25 @@ impl Definition {
         path.push_str(rest);
         Ok(path)
     }
+}
+
+/// Builds the error for an unknown option. Its hint has the names in the spelling of the caller's language.
+fn unknown_option(name: &str, fields: &[&'static Field], other_names: &[&'static str]) -> Error {
+    let names = fields.iter().map(|field| field.name);
+    let known: Vec<_> = names.chain(other_names.iter().copied()).collect();
+    // Also recognize the API's own field names, which users know from the vendor's tools.
+    let aliases: Vec<_> = fields
+        .iter()
+        .map(|field| (field.wire, field.name))
+        .collect();
+
+    input::unknown_spelled(name, &known, &aliases, |name| {
+        let is_duration = match fields.iter().find(|field| field.name == name) {
+            Some(field) => matches!(field.kind.required().0, Type::Duration),
+            None => name != "extra",
+        };
+        Suggestion::OptionName { name, is_duration }.into()
+    })
 }
 
 fn as_options_record(kind: &Type) -> Option<(&'static Record, &'static Input)> {
@@ -719,14 +734,13 @@ fn encode_record(
     }
 
     if let Some(name) = given.keys().next() {
-        let known: Vec<_> = record.fields.iter().map(|field| field.name).collect();
-        let unknown = input::unknown(name, &known);
+        let unknown = unknown_option(name, &Vec::from_iter(record.fields), &[]);
         let error = Error::invalid_input(message![
             Suggestion::argument(place),
             format!(": {}", unknown.message())
         ]);
-        return Err(match unknown.hint() {
-            Some(hint) => error.with_hint(hint),
+        return Err(match unknown.hint_message() {
+            Some(hint) => error.with_hint(hint.clone()),
             None => error,
         });
     }

@@ -192,7 +192,8 @@ pub struct Record {
     ///
     /// For example, a VLAN is identified by its fabric and its VLAN tag.
     pub tag: Option<(&'static str, &'static str)>,
-    /// The field to fill if the server sends a string instead of the object.
+    /// The field to fill if the server sends a string instead of the object. For options, the reference that may stand
+    /// for the whole object.
     pub text: Option<&'static str>,
     /// Field aliases, each with the path that it refers to, such as `status/state`.
     pub also: &'static [(&'static str, &'static str)],
@@ -308,7 +309,7 @@ pub struct Choice {
 }
 
 impl Choices {
-    /// Finds a value by name or label, ignoring case and the separators `_`, `-` and space.
+    /// Finds a value by name, label or constant, ignoring case and the separators `_`, `-` and space.
     pub fn find(&self, name: &str) -> Option<&'static Choice> {
         let letters = |text: &str| {
             text.chars()
@@ -319,9 +320,11 @@ impl Choices {
                 .collect::<String>()
         };
         let wanted = letters(name);
+        let is_constant = |value: &&Choice| letters(value.constant) == wanted.replace('_', "");
         self.values
             .iter()
             .find(|value| letters(value.name) == wanted || letters(value.label) == wanted)
+            .or_else(|| self.values.iter().find(is_constant))
     }
 
     /// Finds the enum value that has the given numeric code.

@@ -1,12 +1,12 @@
 //! Tells for a listed cluster whether its update is unfinished, with few requests for a cluster at rest.
 
 use lifecycle_core::Millis;
+use palette_client::rollout::Timeline;
 use palette_client::{Client, ClusterState, ClusterSummary, RepaveState};
 use sdk_transport::Error;
 
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
-use crate::palette::observe::timeline::Timeline;
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::store::rollout_record::RolloutRecord;
 

@@ -3,6 +3,7 @@
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{PreviewOptions, preview};
+use palette_client::rollout::autoscaling_bounds;
 use sdk_transport::Error;
 
 use super::create::plan_creation;
@@ -21,7 +22,6 @@ use crate::palette::plan::update::{blockers_with_source_positions, build_update_
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
-use crate::palette::store::node_pool_spec::autoscaling_bounds;
 use crate::plan::kept_fields::KeptField;
 use crate::plan::preview::workload_downtime_s;
 use crate::remaining::WorkKind;

@@ -6,6 +6,7 @@ use std::ops::ControlFlow;
 use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{PoolSpec, can_resize_gateway};
 use palette_client::NodePool;
+use palette_client::rollout::autoscaling_bounds;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry};
 use tokio::sync::Mutex;
 
@@ -13,7 +14,6 @@ use super::update::build_apply_result;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
 use crate::palette::context::Context;
-use crate::palette::execute::gateway_pool::update_gateway_pool;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::nodes::is_ready_and_staying;
@@ -28,7 +28,7 @@ use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::validation::overridable;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
-use crate::palette::store::node_pool_spec::{autoscaling_bounds, gb_to_gib};
+use crate::palette::store::node_pool_spec::gb_to_gib;
 use crate::plan::saved_plan::plan_changed_error;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
@@ -298,7 +298,7 @@ impl Resize {
             }
             let options = self.resized(current).to_options();
             if self.is_gateway {
-                Box::pin(update_gateway_pool(context, permit, &self.stored, &options)).await?;
+                Box::pin(permit.update_gateway_pool(&handle, &self.stored.uid, &options)).await?;
             } else {
                 permit.update_pool(&handle, &options).await?;
             }
@@ -395,13 +395,8 @@ impl Resize {
         ))
     }
 
-    fn resized(&self, mut pool: NodePool) -> NodePool {
-        // Bounds that equal the size mean no autoscaling, so they follow the size.
-        if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
-            pool.min_size = Some(self.size);
-            pool.max_size = Some(self.size);
-        }
-        pool.size = self.size;
+    fn resized(&self, pool: NodePool) -> NodePool {
+        let mut pool = pool.resized(self.size);
 
         // Palette may hold a disk size that it does not return, and another size could replace the nodes.
         let setting = format!("pools/{}/machines/min_disk_gb", self.pool);

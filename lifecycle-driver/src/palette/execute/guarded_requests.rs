@@ -18,10 +18,10 @@ use crate::gate::Permit;
 use crate::releases::{RELEASING_ANNOTATION, ReleaseRecord};
 
 macro_rules! requests {
-    ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
+    ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty),*) -> $response:ty;)*) => {
         impl Permit {
-            $(pub(crate) async fn $name(self, to: &$handle $(, $options: $kind)?) -> Result<$response, Error> {
-                to.$call($($options)?).await
+            $(pub(crate) async fn $name(self, to: &$handle $(, $options: $kind)*) -> Result<$response, Error> {
+                to.$call($($options),*).await
             })*
         }
     };
@@ -43,7 +43,7 @@ requests! {
     delete_node = NodePoolHandle.delete_machine(uid: &str) -> ();
     delete_account = CloudAccountHandle.delete() -> ();
     install_gateway = GatewayHandle.create_config(options: &GatewayConfigOptions) -> String;
-    update_gateway = GatewayHandle.update_config(options: &GatewayConfigOptions) -> ();
+    update_gateway_pool = NodePoolHandle.update_in_gateway(cluster_uid: &str, options: &NodePoolOptions) -> ();
     upgrade_gateway = GatewayHandle.apply_updates() -> u32;
     reset_gateway = GatewayHandle.reset() -> ();
     delete_gateway = GatewayHandle.delete() -> ();

@@ -1,7 +1,6 @@
 //! The `execute` phase: the requests that update a cluster, and the reconciler that sends them.
 
 mod failed_checks;
-pub(crate) mod gateway_pool;
 pub(crate) mod guarded_requests;
 pub(crate) mod node_pools;
 pub(crate) mod pool_removal;

@@ -3,7 +3,6 @@
 use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
 
-use super::gateway_pool::update_gateway_pool;
 use super::sender::UpdateSender;
 use crate::palette::plan::sections::node_pools::{clamp_pool_size, select_nodes_to_remove};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
@@ -56,12 +55,11 @@ pub(crate) async fn upsert_pool(
         none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
     }
     if is_gateway_cluster(sender.document) {
-        return Box::pin(update_gateway_pool(
-            sender.context,
-            sender.permit,
-            stored,
-            &options,
-        ))
+        return Box::pin(
+            sender
+                .permit
+                .update_gateway_pool(&handle, &stored.uid, &options),
+        )
         .await;
     }
     sender.permit.update_pool(&handle, &options).await

@@ -17,5 +17,4 @@ pub(crate) mod readiness;
 pub(crate) mod region;
 pub(crate) mod rollout;
 pub(crate) mod settings;
-pub(crate) mod timeline;
 pub(crate) mod watch;

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use lifecycle_core::Millis;
+use palette_client::rollout::reported_readiness;
 use palette_client::{CloudConfigHandle, Machine, MachineState, NodePoolHandle};
 use sdk_transport::Error;
 
-use super::readiness::reported_readiness;
 use crate::palette::store::cluster::is_palette_not_found_error;
 use crate::status::ObservedNode;
 

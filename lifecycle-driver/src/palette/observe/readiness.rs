@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::Millis;
-use palette_client::{ClusterOverview, Machine, MachineState};
+use palette_client::ClusterOverview;
 
 use crate::palette::optional_routes::not_reported;
 use crate::status::count;
@@ -12,17 +12,6 @@ use crate::{ObservedNode, Problem, Status};
 
 /// Palette reports no health for a short time after it has provisioned a cluster.
 const HEALTH_DELAY_MS: Millis = 5 * 60_000;
-
-/// Returns whether Palette reports the machine's node as ready, or `None` if it reports neither `ready` nor `health`.
-pub(crate) fn reported_readiness(machine: &Machine) -> Option<bool> {
-    let status = &machine.status;
-    if status.ready || status.instance_state != Some(MachineState::Running) {
-        return Some(status.ready);
-    }
-    let health = status.health.as_ref().map(|health| &health.state);
-    let health = health.filter(|state| !state.is_empty())?;
-    Some(health.eq_ignore_ascii_case("Healthy"))
-}
 
 /// The optional field that Palette has omitted from one poll.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,16 +6,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Millis, ms_of};
+use palette_client::rollout::{
+    DatedNode, PoolActivity, Timeline, autoscaling_bounds, count_surplus, node_condition_name,
+};
 use palette_client::{Cluster, NodePool};
 
 use super::pack_updates::PackUpdates;
-use super::timeline::{Timeline, node_condition_name};
 use crate::palette::store::cluster::StoredCluster;
-use crate::palette::store::node_pool_spec::{autoscaling_bounds, pool_from_palette};
+use crate::palette::store::node_pool_spec::pool_from_palette;
 use crate::palette::store::node_settings::read_node_setting;
 use crate::palette::store::rollout_record::{OutdatedNodes, PoolRecord, RolloutRecord};
-use crate::remaining::{Facts, PoolActivity, RemainingWork, WorkState, derive_remaining_work};
-use crate::status::{ObservedNode, Status, count};
+use crate::remaining::{Facts, RemainingWork, WorkState, derive_remaining_work};
+use crate::status::{ObservedNode, Status};
 
 /// Follows the rollouts of one cluster from poll to poll.
 #[derive(Default)]
@@ -48,6 +50,16 @@ struct SeenPool {
 struct Pool<'a> {
     stored: &'a NodePool,
     nodes: Vec<&'a ObservedNode>,
+}
+
+impl DatedNode for ObservedNode {
+    fn uid(&self) -> &str {
+        &self.uid
+    }
+
+    fn created_ms(&self) -> Option<Millis> {
+        self.created_ms
+    }
 }
 
 impl RolloutTracker {
@@ -344,11 +356,7 @@ impl Pool<'_> {
         ms_of(self.stored.node_repave_interval.unwrap_or(0))
     }
 
-    /// Returns the number of nodes above the pool's size or bounds, which is negative if nodes are missing.
     fn count_surplus(&self) -> i64 {
-        let size = self.stored.size;
-        let (min, max) = autoscaling_bounds(self.stored).unwrap_or((size, size));
-        let listed = count(self.nodes.iter());
-        i64::from(listed) - i64::from(listed.max(min).min(max))
+        count_surplus(self.stored, self.nodes.len())
     }
 }

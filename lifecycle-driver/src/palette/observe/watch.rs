@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{MachineStatus, Millis};
+use palette_client::rollout::Timeline;
 use palette_client::{Cluster, ClusterHandle, ClusterOverview, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -14,7 +15,6 @@ use super::nodes::{ListedNodes, list_nodes};
 use super::readiness::{Omission, ReadinessEvidence};
 use super::region::check_region;
 use super::rollout::RolloutTracker;
-use super::timeline::Timeline;
 use crate::deletion::{Leftover, find_unreleased_machines};
 use crate::inventory::{convert_machine_status, is_being_released, is_free, is_in_use};
 use crate::palette::context::Context;

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{Timings, ms_of};
+use palette_client::rollout::QUIET_MARGIN_MS;
 use sdk_transport::{Suggestion, message};
 
 use crate::deletion::awaited_release;
 use crate::palette::observe::nodes::is_ready_and_staying;
 use crate::palette::store::cluster::{describe_reported_faults, describe_unmet_conditions};
 use crate::reconcile::Awaited;
-use crate::remaining::{QUIET_MARGIN_MS, RemainingWork, WorkKind};
+use crate::remaining::{RemainingWork, WorkKind};
 use crate::status::count;
 use crate::{ObservedNode, Status};
 

@@ -1,5 +1,6 @@
 //! The effects of creating, updating and deleting a Palette cluster. Performs no I/O.
 
+use palette_client::rollout::autoscaling_bounds;
 use std::collections::BTreeSet;
 
 use lifecycle_core::ClusterSpec;
@@ -12,7 +13,7 @@ use crate::gate::{Cause, Effect, PoolChange, Target};
 use crate::palette::context::Context;
 use crate::palette::observe::inventory::PaletteInventory;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_deletion_started};
-use crate::palette::store::node_pool_spec::autoscaling_bounds;
+
 use crate::plan::digest::DigestKey;
 use crate::plan::settings::{ADDED, PlannedSettings, max_replaced_path};
 use crate::{AffectedResource, Purpose, Resource, SavedPlan, Status};

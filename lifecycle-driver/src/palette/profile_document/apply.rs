@@ -50,7 +50,12 @@ pub(crate) fn start_profile_apply(
                 }
                 published => break published?,
             }
-            deadline::shorten(context.clock.sleep(context.watch.poll_interval())).await;
+            deadline::shorten(
+                context
+                    .clock
+                    .sleep(deadline::limit_sleep(context.watch.poll_interval())),
+            )
+            .await;
             plan = Box::pin(plan_profile(&context, &file)).await?;
             attempts += 1;
         };

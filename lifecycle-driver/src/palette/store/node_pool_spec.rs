@@ -8,6 +8,7 @@ use lifecycle_core::spec::{
     VIRTUAL_DISK_GB, WorkerPoolDocument, reserved_for,
 };
 use lifecycle_core::{Pct, PoolRole, PoolSpec, Strategy, Taint};
+use palette_client::rollout::autoscaling_bounds;
 use palette_client::{
     Architecture, NodePool, NodePoolOptions, SkipKubernetesUpgrade, TaintEffect, TaintOptions,
     UpdateStrategyType,
@@ -74,13 +75,6 @@ pub(crate) fn gb_to_gib(gb: u32) -> u32 {
 
 pub(crate) fn gib_to_gb(gib: u32) -> u32 {
     u32::try_from((u64::from(gib) << 30).div_ceil(1_000_000_000)).unwrap_or(u32::MAX)
-}
-
-/// Returns the minimum and maximum size. Without autoscaling, Palette has both missing, zero or equal to the size.
-pub(crate) fn autoscaling_bounds(pool: &NodePool) -> Option<(u32, u32)> {
-    let max = pool.max_size.filter(|max| *max > 0)?;
-    let bounds = (pool.min_size.unwrap_or(0), max);
-    Some(bounds).filter(|bounds| *bounds != (pool.size, pool.size))
 }
 
 /// Returns the document's bounds if it sets any, and otherwise those in Palette.

@@ -59,7 +59,7 @@ pub(crate) async fn sleep_until_next_poll(
             let sleep = state.repairs.sleep(&ctx.clock, interval);
             state.hooks.run_hooks_during_sleep(sleep, report).await;
 
-            if must_poll && !awaits_redeploy {
+            if (must_poll && !awaits_redeploy) || deadline::ends_waiting() {
                 return;
             }
 

@@ -40,7 +40,7 @@ impl AnyDriver {
             manifest: manifest.to_owned(),
             schedule: ScheduleOptions::default(),
         };
-        let supervisor = Supervisor::new("run", document.name(), self.clock());
+        let supervisor = Supervisor::new("apply", document.name(), self.clock());
         Ok(Operation::start(supervisor, |report| async move {
             run.run(&mut SoleDocument(report)).await.remove(0)
         }))

@@ -14,7 +14,9 @@ use super::source::{Source, find_keys_once};
 use crate::definition::{
     arguments::CallArgs,
     block::{Api, Definition},
+    request::ArgPath,
     schema::{Field, Type},
+    shorthand::expand_references,
 };
 use crate::{Error, Suggestion, message};
 
@@ -155,6 +157,8 @@ pub(super) async fn resolve_names<A: Api>(
     definition: &'static Definition,
     args: &mut CallArgs,
 ) -> Result<Vec<Unknown>, Error> {
+    expand_references::<A>(definition.fields(), args.values_mut(), &ArgPath::Root)
+        .map_err(|error| error.with_operation(definition.name))?;
     reject_numeric_names(client, class, definition, args).await?;
     Box::pin(convert_numeric_text(client, class, keys, definition, args)).await?;
 

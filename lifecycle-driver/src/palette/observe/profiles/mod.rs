@@ -12,7 +12,7 @@ use lifecycle_core::spec::{ClusterDocument, ProfileScope};
 use palette_client::{
     Client, ClusterProfile, ClusterProfileFilter, ClusterProfileSummary, ClusterProfileTemplate,
 };
-use sdk_transport::{Error, ErrorKind, Secret, environment};
+use sdk_transport::{Error, ErrorKind, Secret, Suggestion, environment, message};
 
 use self::patches::{expand_patches, without_masks};
 use self::pending_update::find_removed_overrides;
@@ -27,6 +27,7 @@ use crate::palette::store::profiles::{
 };
 use crate::plan::pinned_versions::PinnedProfile;
 use crate::problem::{Problem, did_you_mean_hint, ignore_error_kinds, none_if_not_found};
+use crate::warning_codes::UNPUBLISHED_CHANGES;
 
 const UNREADABLE: &[ErrorKind] = &[ErrorKind::NotFound, ErrorKind::Forbidden];
 
@@ -200,6 +201,21 @@ fn check_version_is_written(
     ))
 }
 
+/// Warns that a cluster gets the published content of a profile, and not its draft.
+fn check_changes_are_published(entry: &ProfileEntry, profile: &ClusterProfile) -> Option<Problem> {
+    // Validation rejects a version that was never published.
+    if published_packs(profile).is_empty() || !profile.has_unpublished_changes() {
+        return None;
+    }
+    let version = format!("{}@{}", profile.name(), profile.version());
+    let message = format!(
+        "cluster profile \"{version}\" has unpublished changes, which the cluster does not get"
+    );
+    let publish = Suggestion::call_on("cluster_profile(…)", "publish").for_object(&version);
+    let warning = Problem::warning(UNPUBLISHED_CHANGES, message).with_path(&entry.path);
+    Some(warning.hint(message!["to use them, publish the profile with ", publish]))
+}
+
 async fn resolve(
     context: &Context,
     document: &ClusterDocument,
@@ -221,6 +237,7 @@ async fn resolve(
             && desired.is_none_or(|version| version == current || current.is_empty())
     });
 
+    let unpublished = check_changes_are_published(&entry, &profile).filter(|_| planned.is_none());
     let mut removed_overrides = Vec::new();
     if let Some(pending) = pending {
         removed_overrides = Box::pin(find_removed_overrides(
@@ -239,6 +256,7 @@ async fn resolve(
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|problem| problem.is_error() || pending.is_none());
     value_problems.extend(check_version_is_written(context, &entry, &profile));
+    value_problems.extend(unpublished);
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);
     }

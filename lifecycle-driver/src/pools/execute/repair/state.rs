@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use lifecycle_core::Millis;
 use lifecycle_core::repair::{Blocker, Membership, Phase};
-use sdk_transport::{Clock, Error};
+use sdk_transport::{Clock, Error, deadline};
 
 use super::running_actions::Actions;
 use crate::pools::context::Context;
@@ -163,7 +163,7 @@ impl Repairs {
         });
         let interval = limit.map_or(interval, |ms| interval.min(Duration::from_millis(ms)));
         self.actions
-            .run_actions_during_sleep(clock.sleep(interval))
+            .run_actions_during_sleep(clock.sleep(deadline::limit_sleep(interval)))
             .await;
     }
 }

@@ -2,28 +2,28 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::Millis;
+use super::Millis;
 
 /// A pool must be quiet for this long, in addition to its own repave interval.
-pub(crate) const QUIET_MARGIN_MS: Millis = 10 * 60_000;
+pub const QUIET_MARGIN_MS: Millis = 10 * 60_000;
 
 /// The time that a rolling update may need from creating a node until the node is ready.
-pub(crate) const MAX_DEPLOYMENT_MS: Millis = 60 * 60_000;
+pub const MAX_DEPLOYMENT_MS: Millis = 60 * 60_000;
 
 /// The latest changes in a pool. All times are on the driver's clock.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct PoolActivity {
+pub struct PoolActivity {
     /// When the settings changed.
-    pub(crate) changed_ms: Millis,
+    pub changed_ms: Millis,
     /// When a node last came, went or became ready.
-    pub(crate) node_changed_ms: Millis,
+    pub node_changed_ms: Millis,
     /// The pool's repave interval: the pause between two replacements.
-    pub(crate) pause_ms: Millis,
+    pub pause_ms: Millis,
     /// Whether a node is coming, going or missing, or something keeps the pool from changing.
-    pub(crate) is_busy: bool,
-    pub(crate) is_control_plane: bool,
+    pub is_busy: bool,
+    pub is_control_plane: bool,
     /// Whether the pool is autoscaled and has lost no old node, so that its new nodes may be the autoscaler's.
-    pub(crate) may_be_autoscaling: bool,
+    pub may_be_autoscaling: bool,
 }
 
 impl PoolActivity {
@@ -44,10 +44,7 @@ impl PoolActivity {
 /// Returns the pools in which a replacement would have shown itself by now.
 ///
 /// Workers wait for the control plane and for each other, so they are not quiet while any of the pools is changing.
-pub(super) fn find_quiet_pools(
-    pools: &BTreeMap<String, PoolActivity>,
-    now_ms: Millis,
-) -> BTreeSet<&str> {
+pub fn find_quiet_pools(pools: &BTreeMap<String, PoolActivity>, now_ms: Millis) -> BTreeSet<&str> {
     let turns_end_ms = pools.values().filter_map(PoolActivity::turn_ends_ms).max();
 
     let is_quiet = |pool: &PoolActivity| {

@@ -1,0 +1,35 @@
+//! Lets a command that takes the options of a node pool read what `node-pool get` prints.
+
+use palette_client::{NodePool, NodePoolOptions};
+use sdk_transport::Error;
+use sdk_transport::definition::{CallArgs, Field, Recorded};
+use sdk_transport::redact::MASK;
+use serde_json::{Map, Value};
+
+/// Converts a printed node pool to options. The content of any other file stays as it is.
+pub(super) fn to_options(
+    file: Map<String, Value>,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Map<String, Value>, Error> {
+    let is_argument = |name: &str| arguments.iter().any(|(field, _)| field.name == name);
+    let takes_pool = NodePoolOptions::record()
+        .fields
+        .iter()
+        .all(|field| is_argument(field.name));
+    if !takes_pool || !file.contains_key("instance_type") {
+        return Ok(file);
+    }
+
+    if let Some((name, _)) = file.iter().find(|(_, value)| *value == MASK) {
+        let error = Error::invalid_input(format!(
+            "`{name}` is masked, and the mask would replace its value"
+        ));
+        return Err(error.with_hint("print the pool with `--show-secrets`"));
+    }
+    let pool: NodePool = serde_json::from_value(file.into())
+        .map_err(|error| Error::invalid_input(format!("invalid node pool: {error}")))?;
+
+    let mut options = CallArgs::new();
+    options.put("options", &pool.to_options());
+    Ok(options.values().clone())
+}
