@@ -7,6 +7,7 @@ use std::sync::{
 
 use napi::{Env, bindgen_prelude::PromiseRaw};
 use napi_derive::napi;
+use palette_client::removed_settings::invoke_and_warn;
 use sdk_transport::{
     Error, ResponseLog,
     definition::{self, CallArgs, interrupted, unmarked},
@@ -316,7 +317,7 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
 
         let response = match client {
             Client::Maas(client) => definition::invoke(client, name, given).await,
-            Client::Palette(client) => definition::invoke(client, name, given).await,
+            Client::Palette(client) => invoke_and_warn(client, name, given).await,
         };
         response.and_then(|response| response_to_json(response, context))
     };

@@ -137,7 +137,7 @@ describe('on a testbed', () => {
     const { state, nodes } = await driver.status('edge-lab');
     assert.deepEqual([state, nodes.length], ['Running', applied.look.nodes.length]);
     const kubeconfig = await driver.kubeconfig('edge-lab');
-    assert.equal(inspect(kubeconfig), '***');
+    assert.equal(inspect(kubeconfig), 'Secret { ***; read it with `expose()` }');
     assert.match(kubeconfig.expose(), /clusters:/);
     await assert.rejects(driver.deleteGateway('maas-gateway'), /edge-lab/);
     await assert.rejects(driver.describe('nothing'), { name: 'NotFoundError' });

@@ -76,7 +76,7 @@ describe('against the simulated Palette', () => {
     assert.equal(client.cluster(found).uid, uid, 'what a list has will do as the key');
     const kubeconfig = await cluster.adminKubeconfig();
     assert.match(kubeconfig.expose(), /apiVersion/);
-    assert.equal(`${kubeconfig} ${inspect(kubeconfig)} ${JSON.stringify({ kubeconfig })}`, '*** *** {"kubeconfig":"***"}');
+    assert.equal(`${kubeconfig} ${inspect(kubeconfig)} ${JSON.stringify({ kubeconfig })}`, '*** Secret { ***; read it with `expose()` } {"kubeconfig":"***"}');
     const { spec } = await cluster.get();
     const machines = await client.nodePool(spec.cloud_config_ref.uid, 'workers').machines();
     assert.deepEqual([machines.length, machines.unreadable], [1, []]);

@@ -2812,7 +2812,7 @@ export interface Position {
 /** A machine's power state. */
 export type Power = 'on' | 'off' | 'error' | 'unknown';
 
-/** The results of `check` or `preflight`. */
+/** The results of `check`. */
 export interface Preflight {
   /** The number of IP addresses that the cluster needs, normally and at peak. */
   addresses?: NetworkOwner | null;

@@ -7,6 +7,7 @@ use std::{pin::pin, sync::Arc};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use futures_util::future::{Either, pending, select};
 use maas_client::{AnyCall, Fields, Method};
+use palette_client::removed_settings::invoke_and_warn;
 use pyo3::{
     prelude::*,
     types::{PyBytes, PyDict},
@@ -440,7 +441,14 @@ impl Client {
         let called = name.clone();
         let caller = server.clone();
         self.run_call(py, &called, &server, progress, |changes| async move {
-            let answer = with_client!(caller, client => invoke(client.with_change_log(changes), &name, given).await)?;
+            let answer = match caller {
+                ApiClient::Maas(client) => {
+                    invoke(client.with_change_log(changes), &name, given).await
+                }
+                ApiClient::Palette(client) => {
+                    invoke_and_warn(client.with_change_log(changes), &name, given).await
+                }
+            }?;
             Ok(TypedResponse(kind, answer))
         })
     }

@@ -124,7 +124,7 @@ def test_signatures_are_real() -> None:
 
 def test_secrets_come_wrapped(client: maas.Client) -> None:
     parameters = client.machine(client.machines.find("node01")).power_parameters()
-    assert str(parameters) == "***" and repr(parameters) == "Secret(***)" and parameters.expose()["power_pass"]
+    assert str(parameters) == "***" and repr(parameters) == "Secret(***; read it with expose())" and parameters.expose()["power_pass"]
 
 
 def test_models_survive_pickling_and_dicts(client: maas.Client) -> None:

@@ -173,6 +173,7 @@ fn to_canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
+#[doc(hidden)]
 pub fn validate_json(desired: &str) -> Result<String, Refusal> {
     to_canonical_json(&crate::validate(&read_json::<Desired>(desired)?))
 }
@@ -182,6 +183,7 @@ pub fn validate_json(desired: &str) -> Result<String, Refusal> {
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid, and like `admit` if the request is rejected.
+#[doc(hidden)]
 pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
     let request: Request = read_json(request)?;
     to_canonical_json(&crate::admit(&request, &read_json(world)?)?)
@@ -205,6 +207,7 @@ pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
+#[doc(hidden)]
 pub fn decide_json(world: &str) -> Result<String, Refusal> {
     to_canonical_json(&crate::decide(&read_json::<World>(world)?))
 }
@@ -215,6 +218,7 @@ pub fn decide_json(world: &str) -> Result<String, Refusal> {
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid. A rejected request is not an error: it appears in the plan's
 /// `blockers`.
+#[doc(hidden)]
 pub fn preview_json(
     world: &str,
     request: Option<&str>,
@@ -232,6 +236,7 @@ pub fn preview_json(
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
+#[doc(hidden)]
 pub fn plan_network_json(input: &str) -> Result<String, Refusal> {
     to_canonical_json(&crate::plan_network(&read_json::<NetworkInput>(input)?))
 }

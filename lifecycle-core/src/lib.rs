@@ -85,10 +85,9 @@ pub mod spec;
 mod validate;
 
 pub use admit::{CapacityReport, PoolCapacity, admit, check_capacity};
-pub use json::{
-    admit_json, decide_json, plan_network_json, preview_json, read_json, unknown_field,
-    validate_json,
-};
+#[doc(hidden)]
+pub use json::{admit_json, decide_json, plan_network_json, preview_json, validate_json};
+pub use json::{read_json, unknown_field};
 pub use model::*;
 pub use network::plan_network;
 #[doc(hidden)]

@@ -187,7 +187,7 @@ impl ClusterHandle {
     async fn fetch_profiles(&self) -> Result<Vec<AttachedProfile>, Error>;
 
     /// Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-    /// versions. Profiles that you omit are kept.
+    /// versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old version.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
     ///

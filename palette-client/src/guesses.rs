@@ -1,7 +1,7 @@
 //! The calls and options that users commonly guess, and what to use instead. Python, Node.js and the CLI share this table.
 
 use sdk_transport::definition::{Record, method_hints};
-use sdk_transport::{Error, Message, Suggestion, input};
+use sdk_transport::{Error, ErrorKind, Message, Suggestion, input};
 
 use crate::Client;
 
@@ -42,6 +42,8 @@ pub const GUESSES: &[(Subject, &str, &str)] = &[
     (Member("client"), "node_pools machine_pools nodes machines", "use {cluster(…).node_pools} or {cluster(…).nodes}"),
     (Member("client"), "create_cluster", "use {clusters.create}, or {driver.apply} with a document"),
     (Member("client"), "list_clusters get_cluster", "use {clusters.list} or {clusters.get}"),
+    (Member("client"), "with_project in_project use_project", "use {.project} to get a client for one project"),
+    (Member("client"), "delete delete_project", "use {projects.delete} for a project, or the `delete` of a handle"),
     (Member("client"), "me", "use {.whoami}"),
 
     (Member("cluster"), "abort cancel abort_provisioning cancel_provisioning", "{cluster(…).delete} aborts a cluster that is provisioning, and deletes any other; {driver.abort} refuses a running cluster"),
@@ -63,6 +65,7 @@ pub const GUESSES: &[(Subject, &str, &str)] = &[
     (Member("cluster"), "schedule_backup schedule_backups set_backup_schedule backup_policy", "use {cluster(…).set_backup_policy} to set the schedule, or {cluster(…).backups} to read it"),
     (Member("cluster"), "schedule_scan schedule_scans set_scan_schedule scan_policy", "use {cluster(…).set_scan_policy} to set the schedule, or {cluster(…).scan_schedule} to read it"),
     (Member("cluster"), "patch_os schedule_os_patch set_os_patching set_os_patch_schedule", "use {cluster(…).set_os_patch_policy}"),
+    (Member("cluster"), "patch_now patch_os_now", "use {cluster(…).set_os_patch_policy} with {once_after}, and repeat its current schedule and flags"),
     (Member("cluster"), "add_tag add_tags set_labels", "use {cluster(…).set_tags} with the complete list of tags"),
     (Member("cluster"), "set_ssh_keys set_ntp_servers", "use {cloud_config(…).set_ssh_keys} or {cloud_config(…).set_ntp_servers}, which replace all nodes"),
     (Member("cluster"), "cordon cordon_node drain drain_node uncordon uncordon_node", "use {node_pool(…).cordon_machine} or {node_pool(…).uncordon_machine}"),
@@ -85,7 +88,7 @@ pub const GUESSES: &[(Subject, &str, &str)] = &[
 
     (Member("cloud_account"), "rotate_key set_key set_api_key update_key", "use {cloud_account(…).replace_key}"),
     (Member("cloud_account"), "test verify", "use {gateway(…).validate_account}"),
-    (Member("cluster_profile"), "clone new_version create_version", "use {cluster_profile(…).copy} with a `version`"),
+    (Member("cluster_profile"), "clone new_version create_version", "use {cluster_profile(…).copy} with the same `name` and a new `version`"),
     (Member("cluster_profile"), "versions", "use {cluster_profile(…).get}, and read its `spec.versions`"),
     (Member("cluster_profile"), "set_pack set_pack_values set_values", "use {cluster_profile(…).update_pack}, then {cluster_profile(…).publish}"),
 
@@ -104,6 +107,8 @@ pub const GUESSES: &[(Subject, &str, &str)] = &[
     (OptionOf(NODE_CHANGES), "wait", "follow this call with {cluster(…).wait_nodes}"),
     (OptionOf(POOL_CALLS), "strategy rolling_update", "use {update_strategy}"),
     (OptionOf(POOL_CALLS), "count replicas", "use {size}"),
+    (OptionOf(POOL_CALLS), "autoscaling autoscale", "use {min_size} and {max_size}; in an update, a maximum of 0 turns autoscaling off"),
+    (OptionOf(&["cluster.set_os_patch_policy"]), "now", "use {once_after}, and repeat the current schedule and flags, because this call replaces the whole policy"),
     (OptionOf(&["cluster.update_node_pool"]), "labels", "use {node_labels} with the complete set of labels"),
     (OptionOf(&["cloud_account.validate"]), "gateway gateway_uid", "to validate through a gateway, use {gateway(…).validate_account}"),
     (OptionOf(&["driver"]), "on_progress on_event progress", "call {.show_progress} on the operation, or iterate over its events"),
@@ -155,6 +160,25 @@ pub fn reject_option(operation: &str, name: &str) -> Result<(), Error> {
     for_option(operation, name).map_or(Ok(()), |advice| {
         Err(input::unknown(name, &[]).with_hint(advice))
     })
+}
+
+/// The likely cause of an error of Palette whose own message does not name it: the operation, the kind and the advice.
+#[rustfmt::skip]
+const CAUSES: [(&str, ErrorKind, &str); 3] = [
+    ("cluster.update_profiles", ErrorKind::BadRequest, "to change an attached profile's version, pass {\"uid\": \"NAME@NEW\", \"replaces\": \"NAME@OLD\"}; {cluster(…).profiles} lists the attached versions"),
+    ("node_pool.delete", ErrorKind::NotFound, "list the cluster's pools with {cluster(…).node_pools}"),
+    ("repave.get", ErrorKind::NotFound, "a cluster has a repave only after a change that replaces nodes and needs approval"),
+];
+
+/// Adds the advice for an error that a guess commonly causes.
+pub(crate) fn explain(error: Error) -> Error {
+    let mut causes = CAUSES.iter().filter(|_| error.status().is_some());
+    match causes
+        .find(|(operation, kind, _)| error.operation() == Some(operation) && error.kind() == *kind)
+    {
+        Some((.., advice)) => error.with_hint(render_advice(advice)),
+        None => error,
+    }
 }
 
 /// Turns the placeholders of an advice into suggestions. Braces that start with a quote are JSON, and stay.

@@ -143,6 +143,8 @@ mod rate;
 mod rbac;
 mod reading;
 mod registry;
+#[doc(hidden)]
+pub mod removed_settings;
 mod repave;
 #[doc(hidden)]
 pub mod replacing;

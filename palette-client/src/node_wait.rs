@@ -290,7 +290,7 @@ impl History {
         }
         if self.has_awaited_older_nodes && !kept.is_empty() {
             warn(&format!(
-                "not verified: Palette has kept nodes that are older than the last upgrade, in {}; if the change concerns these nodes, check them with `kubectl`",
+                "not verified: Palette does not say which pools its last replacement covered, and has kept the nodes of {}; that is correct unless the change concerns them",
                 kept.join(", ")
             ));
         }

@@ -41,15 +41,15 @@ pub use lifecycle_core::{
     PcgObs, PcgSpec, PendingAction, PlannedAllocation, Planner, PoolCapacity, PoolMemory,
     PoolStatus, Power, Progress, RecordField, Repave, Rev, Rollout, RolloutMemory, Simulation,
     Status, StepTime, Subnet, SubnetUse, Timings, Tri, Unblock, UnblockKind, Verdict,
-    WindowSchedule, WorldBuilder, admit_json, canonical_json, check_capacity, clock_text,
-    cluster_pool_key, decide_by, decide_json, duration_text, engine, is_id, model, moment_text,
-    ms_of, plan_network, plan_network_json, planner, preview_json, read_json, repair,
-    unknown_field, validate, validate_json,
+    WindowSchedule, WorldBuilder, canonical_json, check_capacity, clock_text, cluster_pool_key,
+    decide_by, duration_text, engine, is_id, model, moment_text, ms_of, plan_network, planner,
+    read_json, repair, unknown_field, validate,
 };
 
 // Former names and other items that their own crate hides.
 #[doc(hidden)]
 pub use lifecycle_core::{
-    IsCancelled, ObjectOnly, Scenario, SubjectPath, arg, assume_machines, from_str,
-    from_str_and_display, is_same_name, preview_cancellable, preview_update, zone_sizes,
+    IsCancelled, ObjectOnly, Scenario, SubjectPath, admit_json, arg, assume_machines, decide_json,
+    from_str, from_str_and_display, is_same_name, plan_network_json, preview_cancellable,
+    preview_json, preview_update, validate_json, zone_sizes,
 };

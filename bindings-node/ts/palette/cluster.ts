@@ -960,7 +960,7 @@ export class ClusterHandle extends Calls {
 
   /**
    * Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-   * versions. Profiles that you omit are kept.
+   * versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old version.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
    *

@@ -69,6 +69,7 @@ def _checking(
             if error.__traceback__ and error.__traceback__.tb_next is None:
                 _suggest_other_method(error, arguments, method.__name__)
                 _explain_replacement(error, method)
+                _suggest_keywords(error, len(arguments), method)
             arguments, named = (), {}
             _clear_locals(error.__traceback__)
             raise
@@ -107,6 +108,14 @@ def _explain_replacement(error: BaseException, method: Callable[..., Any]) -> No
     """Python itself reports a missing argument. Adding just that argument would reset all other settings."""
     if isinstance(error, TypeError) and _is_of_palette(method) and (hint := _native.replacement_hint(method.__qualname__)):
         error.args = (f"{error}; {hint}",)
+
+
+def _suggest_keywords(error: BaseException, positional_count: int, method: Callable[..., Any]) -> None:
+    code = method.__code__
+    keywords = code.co_varnames[code.co_argcount :][: code.co_kwonlyargcount]
+    options = [f"`{name}=`" for name in keywords if name not in ("timeout", "extra")]
+    if isinstance(error, TypeError) and positional_count > code.co_argcount and options and _is_of_palette(method):
+        error.args = (f"{error}; pass options by keyword, such as {', '.join(options[:3])}",)
 
 
 def _is_of_palette(member: object) -> bool:

@@ -16,15 +16,19 @@ DETAILS = ("size", "version", "expiry", "expiry_date", "reason", "message")
 # The models that exist for other details.
 OWN_DETAILS = {
     "Applied": ("steps", "code", "message"),
+    # Its `version` is Palette's revision counter.
+    "AttachedProfile": ("profile_version",),
+    "CertificateAuthority": ("expiry", "certificates"),
+    "ClusterProfileTemplate": ("profile_version",),
     "DeployCheck": ("deployable", "problems"),
     "Diagnosis": ("cause",),
     "Difference": ("present", "wanted"),
     "Event": ("kind", "severity", "reason", "description", "message"),
     "MachineChange": ("kind",),
     "NodeCertificates": ("authorities",),
-    "CertificateAuthority": ("expiry", "certificates"),
     "Outcome": ("system_id", "done", "code", "message"),
     "Planned": ("differences", "code", "message"),
+    "ProfileSummary": ("kind",),
     "Repave": ("message", "reasons"),
 }
 

@@ -454,7 +454,7 @@ class _Driver(Patchable):
                 Resuming an approved call needs no second approval.
             wait_for_approval: Wait for a user to approve the repave in Palette. Palette asks for approval only when a
                 cluster profile changes.
-            ignore_blockers: Start even if the plan has a blocker. See `update()`.
+            ignore_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits for them.
             ignore_windows: Ignore the `maintenance_windows` of the machine pools in a set.
             plan: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
                 that it lists. If the call needs to do more, it raises `RefusedError` with the code `PLAN_CHANGED`.
@@ -463,7 +463,8 @@ class _Driver(Patchable):
                 Overrides `max_lost` in the document.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
-            manifest: Path for the manifest that registers a new gateway, as in `install_gateway()`. Default:
+            manifest: Path for the manifest that registers a new gateway. The file contains secrets. On the
+                `apply_manifest` event, apply it to a small cluster that can reach Palette and MAAS. Default:
                 `gateway-manifest.yaml`.
             bootstrap_kubeconfig: Kubeconfig of the temporary cluster to apply that manifest to, instead of writing it
                 to a file. Overrides the driver's `bootstrap_kubeconfig`.

@@ -3172,7 +3172,7 @@ class Position(Data):
 
 
 class Preflight(Data):
-    """The results of `check` or `preflight`."""
+    """The results of `check`."""
 
     addresses: NetworkOwner | None = None
     """The number of IP addresses that the cluster needs, normally and at peak."""

@@ -23,18 +23,17 @@ mod object_events;
 mod partial_failure;
 mod pending_change;
 mod power_cut;
-mod removed_settings;
 mod unpublished_changes;
 
 use std::ffi::OsString;
 
 use clap::ArgMatches;
+use palette_client::removed_settings::{read_replaced_value, warn_about_removed_settings};
 use response_output::reject_masked_urls;
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, resolve};
 use sdk_transport::{ChangeLog, Error, ErrorKind, Report};
 use serde_json::{Map, Value};
 
-use self::removed_settings::{read_replaced_value, warn_about_removed_settings};
 use crate::args::{self, GlobalArgs};
 use crate::context::api_clients::is_object_not_found_error;
 use crate::invocation::{ExitReason, Invocation};

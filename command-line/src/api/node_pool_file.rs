@@ -20,9 +20,9 @@ pub(super) fn to_options(
         return Ok(file);
     }
 
-    if let Some((name, _)) = file.iter().find(|(_, value)| *value == MASK) {
+    if let Some((name, _)) = file.iter().find(|(_, value)| has_mask(value)) {
         let error = Error::invalid_input(format!(
-            "`{name}` is masked, and the mask would replace its value"
+            "`{name}` has a masked value, and the mask would replace it"
         ));
         return Err(error.with_hint("print the pool with `--show-secrets`"));
     }
@@ -32,4 +32,13 @@ pub(super) fn to_options(
     let mut options = CallArgs::new();
     options.put("options", &pool.to_options());
     Ok(options.values().clone())
+}
+
+fn has_mask(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text == MASK,
+        Value::Array(values) => values.iter().any(has_mask),
+        Value::Object(fields) => fields.values().any(has_mask),
+        _ => false,
+    }
 }

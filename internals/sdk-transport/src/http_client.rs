@@ -161,6 +161,14 @@ impl HttpClient {
         client
     }
 
+    /// Returns a copy of the client that records no response.
+    #[must_use]
+    pub fn without_response_logs(&self) -> Self {
+        let mut client = self.clone();
+        client.logs.clear();
+        client
+    }
+
     /// Returns a copy of the client that records its mutating requests in `log`, in addition to any existing logs.
     #[must_use]
     pub fn with_change_log(&self, log: ChangeLog) -> Self {

@@ -262,7 +262,10 @@ impl Driver {
     /// - [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED`, before any change, if a replacement is
     ///   not approved. `replaces` in the details lists the hostnames.
     /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster is being deleted.
-    /// - The errors of [`Driver::create`] and [`Driver::update`].
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the findings or blockers in its details, before any change.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
+    /// - [`OutcomeUnknown`](sdk_transport::ErrorKind::OutcomeUnknown) if a resource may exist but was not found.
+    ///   [`Operation::created`] lists the resources that exist after an error.
     pub fn apply<'a, D: ClusterOrGateway<'a>>(
         &self,
         document: D,
@@ -271,10 +274,10 @@ impl Driver {
         document.apply_with(self, options)
     }
 
-    /// Starts to create a cluster like [`Driver::create`], but returns the cluster's UID without waiting.
+    /// Starts to create a cluster that must not exist yet, and returns its UID without waiting.
     ///
     /// # Errors
-    /// The errors of [`Driver::create`].
+    /// The errors of [`Driver::apply`].
     pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
         start_submission(&self.context, (document, positions).into())
     }
@@ -682,9 +685,8 @@ impl Driver {
     }
 }
 
-/// # Superseded methods
-///
-/// These keep working. In new code, use [`check`](Self::check), [`preview`](Self::preview) and [`apply`](Self::apply).
+// `check`, `preview` and `apply` supersede these methods, which existing code may still call.
+#[doc(hidden)]
 impl Driver {
     /// Checks a cluster that must not exist yet. Prefer [`Driver::check`], which also accepts an existing cluster.
     ///

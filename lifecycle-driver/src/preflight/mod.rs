@@ -155,7 +155,7 @@ impl Check {
     }
 }
 
-/// The results of [`Driver::check`](crate::Driver::check) or [`Driver::preflight`](crate::Driver::preflight).
+/// The results of [`Driver::check`](crate::Driver::check).
 #[data(exhaustive, Default, Eq)]
 pub struct Preflight {
     /// Whether no check found an error.

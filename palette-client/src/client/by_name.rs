@@ -17,7 +17,7 @@ impl Api for Client {
         &["AttachedProfile", "ClusterProfileTemplate"];
 
     fn explain_error(call: &str, error: Error) -> Error {
-        crate::replacing::explain(call, error)
+        crate::replacing::explain(call, crate::guesses::explain(error))
     }
 
     fn is_key(key: &str, text: &str) -> bool {

@@ -198,6 +198,14 @@ impl Client {
         }
     }
 
+    /// Returns a copy of the client for reads that the caller has not asked for.
+    pub(crate) fn without_response_logs(&self) -> Self {
+        Self {
+            http: self.http.without_response_logs(),
+            ..self.clone()
+        }
+    }
+
     /// Returns a copy of the client that records the changes it makes in `log`. Use it to find out what a cancelled
     /// call had already changed.
     #[must_use]

@@ -4,9 +4,13 @@
 
 mod edits;
 mod gateways;
+mod guesses;
 mod hints;
 mod names;
+mod node_changes;
 mod profiles;
+mod references;
+mod replacing;
 mod second_day;
 mod sessions;
 mod tenant;

@@ -2064,7 +2064,8 @@ class ClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-        versions. Profiles that you omit are kept.
+        versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old
+        version.
 
         Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 
@@ -4231,7 +4232,8 @@ class AsyncClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-        versions. Profiles that you omit are kept.
+        versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old
+        version.
 
         Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 

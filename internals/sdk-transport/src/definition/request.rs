@@ -282,6 +282,34 @@ fn unknown_option(name: &str, fields: &[&'static Field], other_names: &[&'static
     })
 }
 
+/// Rejects a map for a list, such as a pool's `labels`, and names the option that takes one, such as `node_labels`.
+fn check_for_sibling_map(
+    record: &Record,
+    field: &Field,
+    value: Option<&Value>,
+    place: &ArgPath<'_>,
+) -> Result<(), Error> {
+    let is_sibling = |other: &&Field| {
+        matches!(other.kind, Type::Map(_)) && other.name.strip_suffix(field.name) == Some("node_")
+    };
+    if let Some(value) = value.filter(|value| value.is_object())
+        && let Some(sibling) = record.fields.iter().find(is_sibling)
+    {
+        let name = Suggestion::OptionName {
+            name: sibling.name,
+            is_duration: false,
+        };
+        return Err(place.wrong_type_error("a list", value).with_hint(message![
+            "for Kubernetes ",
+            field.name,
+            ", use `",
+            name,
+            "`"
+        ]));
+    }
+    Ok(())
+}
+
 fn as_options_record(kind: &Type) -> Option<(&'static Record, &'static Input)> {
     match kind {
         Type::Record(record) => {
@@ -436,6 +464,7 @@ impl RequestWriter {
                 }
             }
 
+            check_for_sibling_map(record, field, value.as_ref(), &place)?;
             match Self::encode_option(field, value, &place, &mut self.request)? {
                 // The wire name `*` sends each map entry as a separate field.
                 Some(Value::Object(pairs)) if field.wire == "*" => {
@@ -713,7 +742,9 @@ fn encode_record(
     request: &mut Request,
 ) -> Result<Value, Error> {
     let Value::Object(mut given) = value else {
-        return Err(place.wrong_type_error("an object", &value));
+        let names = Vec::from_iter(record.fields.iter().map(|field| field.name));
+        let error = place.wrong_type_error("an object", &value);
+        return Err(error.with_hint(format!("its fields are {}", names.join(", "))));
     };
 
     given.remove(KIND);
@@ -728,6 +759,7 @@ fn encode_record(
         if is_filter {
             check_filter(&field.kind, value.as_ref(), &at)?;
         }
+        check_for_sibling_map(record, field, value.as_ref(), &at)?;
         if let Some(value) = RequestWriter::encode_option(field, value, &at, request)? {
             put(&mut body, field.wire, value);
         }

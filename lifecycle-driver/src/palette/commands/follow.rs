@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 
+use sdk_transport::deadline;
 use sdk_transport::{Clock, Error};
 
 use crate::palette::context::Context;
@@ -104,6 +105,8 @@ impl Reconciler for StatusFollower<'_> {
         } else {
             1
         };
-        clock.sleep(options.poll_interval() * intervals).await;
+        clock
+            .sleep(deadline::limit_sleep(options.poll_interval() * intervals))
+            .await;
     }
 }

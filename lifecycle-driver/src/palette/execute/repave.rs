@@ -209,7 +209,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
     }
 }
 
-/// Options for [`Driver::update`](crate::Driver::update).
+/// Options for changing a running cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]

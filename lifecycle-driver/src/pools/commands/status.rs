@@ -6,6 +6,7 @@ use std::convert::Infallible;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{ClusterSpec, Millis};
 use maas_client::{MachineFilter, NodeStatus};
+use sdk_transport::deadline;
 use sdk_transport::warning::warn;
 use sdk_transport::{Clock, Error, ErrorKind};
 
@@ -248,7 +249,12 @@ impl Reconciler for StatusFollower<'_> {
     /// Sleeps until a member has a new event, or a full poll is due.
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         for _ in 0..FULL_POLL_INTERVAL {
-            clock.sleep(options.poll_interval()).await;
+            clock
+                .sleep(deadline::limit_sleep(options.poll_interval()))
+                .await;
+            if deadline::ends_waiting() {
+                return;
+            }
             let changed = self.events.poll(&self.ctx.maas).await;
             let is_member = |id: &String| self.last.nodes.iter().any(|node| node.uid == *id);
             // After an error, the next poll reports the cause.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, WaitOptions};
 use serde_json::{Value, json};
 
 use super::checker::results::control_plane_of;
@@ -44,6 +44,9 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
         _ => Command::Delete,
     };
     for command in [abort_or_delete, Command::DeleteGateway] {
+        if matches!(command, Command::DeleteGateway) {
+            resize_gateway(lab).await;
+        }
         match users.run(command).await.unwrap() {
             Err(error) if error.kind() != ErrorKind::NotFound => {
                 return lab
@@ -184,6 +187,61 @@ async fn converge_cluster(lab: &Lab, users: &mut Users) {
     users.run(APPLY).await;
     lab.checker().check_last_plan_was_empty();
     users.run(Command::Describe).await;
+    check_wait_nodes(lab).await;
+}
+
+/// The client's wait agrees with a successful `apply`, under every rule of the simulator.
+async fn check_wait_nodes(lab: &Lab) {
+    let Some(cluster) = lab.checker().cluster(Subject::Cluster) else {
+        return;
+    };
+    let failure = match lab
+        .palette
+        .cluster(&cluster.uid)
+        .wait_nodes(&WaitOptions::new())
+        .await
+    {
+        Ok(nodes) if nodes.len() == cluster.nodes.len() => None,
+        Ok(nodes) => Some(format!(
+            "`wait_nodes` returns {} of {} nodes",
+            nodes.len(),
+            cluster.nodes.len()
+        )),
+        Err(error) => Some(describe(&error)),
+    };
+    lab.trace.record(Check::Converges.forbids(failure));
+}
+
+/// Grows the gateway with the client, onto the machines of the deleted cluster. Only its size may change.
+async fn resize_gateway(lab: &Lab) {
+    let Some(before) = lab.checker().cluster(Subject::Gateway) else {
+        return;
+    };
+    let tenant = lab.palette.tenant();
+    let is_resized = tenant
+        .gateway(Subject::Gateway.name())
+        .resize(3)
+        .await
+        .is_ok();
+    if is_resized {
+        // Too few machines may match the gateway's constraints.
+        let wait = WaitOptions::new().timeout(Duration::from_secs(TROUBLE_SECONDS));
+        tenant.cluster(&before.uid).wait_nodes(&wait).await.ok();
+    }
+
+    let after = lab.checker().cluster(Subject::Gateway).unwrap();
+    let mut expected = before.settings;
+    for pool in expected["pools"]
+        .as_object_mut()
+        .unwrap()
+        .values_mut()
+        .filter(|_| is_resized)
+    {
+        pool["size"] = 3.into();
+    }
+    let evidence = || format!("`resize` gives {}, not {expected}", after.settings);
+    lab.trace
+        .record(Check::NamedChanges.requires(after.settings == expected, evidence));
 }
 
 /// Returns a document without limits and constraints, which keeps what the cluster cannot change.

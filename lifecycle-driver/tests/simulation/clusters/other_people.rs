@@ -214,18 +214,23 @@ async fn customize(lab: &Lab, summary: &ClusterSummary) -> Option<()> {
         .ok();
 
     for (name, _) in entries(&summary.settings["pools"]) {
-        let pool = lab.palette.node_pool(&summary.config_uid, name);
-        let mut options = pool.get().await.ok()?.to_options();
-        options.health_check_configuration = Some(
-            "unhealthyConditions:\n  - {type: Ready, status: Unknown, timeout: 20m}\n".to_owned(),
-        );
-        options
-            .node_annotations
+        let mut pool = lab
+            .palette
+            .node_pool(&summary.config_uid, name)
+            .get()
+            .await
+            .ok()?;
+        pool.additional_annotations
             .insert(OWN_KEY.to_owned(), "7".to_owned());
-        options
-            .resource_tags
+        pool.additional_tags
             .insert(OWN_KEY.to_owned(), "7".to_owned());
-        pool.update(&options).await.ok();
+        let update = palette_client::NodePoolUpdate::new()
+            .health_check_configuration(
+                "unhealthyConditions:\n  - {type: Ready, status: Unknown, timeout: 20m}\n",
+            )
+            .node_annotations(pool.additional_annotations)
+            .resource_tags(pool.additional_tags);
+        cluster.update_node_pool(name, &update).await.ok();
     }
     add_namespace_and_binding(&cluster).await;
     Some(())

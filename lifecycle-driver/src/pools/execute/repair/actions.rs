@@ -10,6 +10,7 @@ use maas_client::{
     AllocateOptions, NodeStatus, PowerOffOptions, PowerState, TestOptions,
     is_power_action_in_progress,
 };
+use sdk_transport::deadline;
 use sdk_transport::{Error, ErrorKind};
 
 use crate::Problem;
@@ -442,7 +443,8 @@ impl ActionTarget {
             if self.drain(&snapshot, started_ms).await? == Outcome::Done {
                 return Ok(Outcome::Done);
             }
-            self.ctx.clock.sleep(self.ctx.watch.poll_interval()).await;
+            let interval = deadline::limit_sleep(self.ctx.watch.poll_interval());
+            self.ctx.clock.sleep(interval).await;
         }
     }
 

@@ -139,7 +139,8 @@ pub(crate) fn backup_statuses_json(
             let config = &job.config;
             let state_name = job.state_name(state);
             let location = string_field(config, "backupLocationUid");
-            let hours = config["durationInHours"].as_i64().unwrap_or(0);
+            // Palette backs up with Velero, whose default retention is 30 days.
+            let hours = config["durationInHours"].as_i64().filter(|hours| *hours > 0).unwrap_or(30 * 24);
             let restores = state.clusters.iter().flat_map(|target| {
                 let own = target.jobs.iter().filter(|restore| {
                     restore.task == JobKind::Restore && restore.config["backupRequestUid"] == job.request_uid.as_str()

@@ -1,11 +1,46 @@
 //! Names the settings that a call has removed because it replaces a whole Palette object.
 
-use palette_client::replacing::find_reader;
+use sdk_transport::Error;
 use sdk_transport::definition::{Answer, Api, CallArgs, find, invoke};
+use sdk_transport::warning::warn;
 use serde_json::{Map, Value};
 
+use crate::Client;
+use crate::replacing::find_reader;
+
+/// Runs a call for Python or Node.js, and warns if it has removed settings that the caller has not mentioned.
+///
+/// # Errors
+/// The errors of the call.
+pub async fn invoke_and_warn(client: Client, name: &str, given: CallArgs) -> Result<Answer, Error> {
+    // The name of such a call is warning enough.
+    if name.contains(".replace") || find_reader(name).is_none() {
+        return invoke(client, name, given).await;
+    }
+
+    let arguments = given.values().clone();
+    let reader = client.without_response_logs();
+    let before = read_replaced_value(&reader, name, &arguments).await;
+    let answer = invoke(client, name, given).await?;
+
+    if let Some(before) = before
+        && let Some(after) = read_replaced_value(&reader, name, &arguments).await
+    {
+        // Python sends `false` for an omitted flag.
+        let is_given = |name: &str| {
+            arguments
+                .get(name)
+                .is_some_and(|value| !value.is_null() && *value != false)
+        };
+        let mut removed = removed_paths("", &before, &after);
+        removed.retain(|path| !path.split(['.', '[']).any(is_given));
+        warn_about("call", &removed);
+    }
+    Ok(answer)
+}
+
 /// Reads what the call `name` replaces. Returns `None` for any other call, or if the read fails.
-pub(super) async fn read_replaced_value<A: Api>(
+pub async fn read_replaced_value<A: Api>(
     client: &A,
     name: &str,
     given: &Map<String, Value>,
@@ -19,7 +54,6 @@ pub(super) async fn read_replaced_value<A: Api>(
             .any(|field| field.name == name)
     });
 
-    #[expect(clippy::disallowed_methods, reason = "the call only reads")]
     match invoke(client.clone(), &reader, CallArgs::from(arguments))
         .await
         .ok()?
@@ -32,12 +66,16 @@ pub(super) async fn read_replaced_value<A: Api>(
     }
 }
 
-pub(super) fn warn_about_removed_settings(before: &Value, after: &Value) {
-    let removed = removed_paths("", before, after);
+/// Warns about what a command of the CLI has removed.
+pub fn warn_about_removed_settings(before: &Value, after: &Value) {
+    warn_about("command", &removed_paths("", before, after));
+}
+
+fn warn_about(actor: &str, removed: &[String]) {
     if !removed.is_empty() {
-        sdk_transport::warning::warn(&format!(
-            "this command replaces all settings, and has removed {}; to keep a setting, pass it again",
-            removed.join(", ")
+        let removed = removed.join(", ");
+        warn(&format!(
+            "this {actor} replaces all settings, and has removed {removed}; to keep a setting, pass it again"
         ));
     }
 }
@@ -81,10 +119,10 @@ fn is_set(value: &Value) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use palette_client::{CALLS, replacing::replaces};
     use sdk_transport::definition::Type;
 
     use super::*;
+    use crate::{CALLS, replacing::replaces};
 
     /// Palette merges the entries that these calls send, or the client reads the object first.
     const KEEPING: [&str; 11] = [
