@@ -1,4 +1,4 @@
-"""What a user of the Palette client holds is accepted, what is printed answers the question, and hints lead to the job."""
+"""The Palette client accepts what users hold, prints what they ask for, and its hints lead to the job."""
 
 import asyncio
 import inspect
@@ -24,9 +24,13 @@ def client(bed):
 
 
 def create_cluster(client, bed, profile="maas-infra@1.0.0"):
-    account = client.cloud_accounts.create(name="a", gateway_uid="maas-gateway", endpoint=bed.maas_url, api_key=bed.maas_api_key)
+    account = client.cloud_accounts.create(
+        name="a", gateway_uid="maas-gateway", endpoint=bed.maas_url, api_key=bed.maas_api_key
+    )
     cluster = client.cluster(
-        client.clusters.create(name="lab", cloud_account_uid=account, domain="lab.test", profiles=[profile], node_pools=POOLS)
+        client.clusters.create(
+            name="lab", cloud_account_uid=account, domain="lab.test", profiles=[profile], node_pools=POOLS
+        )
     )
     cluster.wait_running_and_healthy()
     return cluster
@@ -63,7 +67,13 @@ def test_guesses_lead_to_the_job(client):
 
 
 def test_spelling_gives_one_harmless_suggestion(client):
-    for thing in (client, client.cluster("lab"), client.gateway("g"), maas.Client.from_env().machine("m"), driver.Driver.from_env()):
+    for thing in (
+        client,
+        client.cluster("lab"),
+        client.gateway("g"),
+        maas.Client.from_env().machine("m"),
+        driver.Driver.from_env(),
+    ):
         for name in [name for name in dir(type(thing)) if not name.startswith("_")]:
             with pytest.raises(AttributeError) as caught:
                 getattr(thing, f"{name}x")
@@ -125,7 +135,9 @@ def test_results_print_what_was_asked_for_without_a_request(client, bed):
 
 
 def test_every_model_shows_its_message_and_no_sensitive_field():
-    models = [it for module in (maas, palette) for it in map(module.__getattr__, module.__dir__()) if inspect.isclass(it)]
+    models = [
+        it for module in (maas, palette) for it in map(module.__getattr__, module.__dir__()) if inspect.isclass(it)
+    ]
     models = [it for it in models if issubclass(it, Model)]
     assert len(models) > 400
     for model in models:
@@ -149,7 +161,9 @@ def test_superseded_methods_stay_but_no_docstring_recommends_them():
 
 
 def test_each_log_record_names_its_document_and_the_operation_ends_once(bed, caplog):
-    document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]})
+    document = pools.PoolsDocument.from_dict(
+        {"name": "lab", "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]}
+    )
     with testbed.environment(bed), caplog.at_level(logging.INFO, "palette_maas"):
         pools.PoolDriver.from_env().apply(document).result()
     assert {(record.document, record.action) for record in caplog.records} == {("lab", "apply")}
@@ -160,7 +174,9 @@ def test_timeout_is_exact_in_virtual_time(client, bed):
     cluster = create_cluster(client, bed)
     cluster.scale_node_pool("workers", 2)
     slow = {"interval": 300}
-    document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]})
+    document = pools.PoolsDocument.from_dict(
+        {"name": "lab", "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]}
+    )
     for call in (
         lambda: cluster.wait_nodes(timeout=70),
         lambda: pools.PoolDriver.from_env(**slow).apply(document, timeout=70).result(),

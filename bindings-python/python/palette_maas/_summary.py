@@ -72,7 +72,9 @@ def _flatten(model: _native.Model) -> dict[str, Any]:
     for part in ("metadata", "status", "spec"):
         if isinstance(fields.get(part), _native.Model):
             inner = _read_fields(fields.pop(part))
-            fields.update((name, value) for name, value in inner if name not in fields and (part != "metadata" or name == "name"))
+            fields.update(
+                (name, value) for name, value in inner if name not in fields and (part != "metadata" or name == "name")
+            )
     return fields
 
 

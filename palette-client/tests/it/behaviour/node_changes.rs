@@ -147,7 +147,7 @@ async fn wait_ends_only_when_a_growth_a_removal_or_a_repave_is_complete() {
 
     let profile = ProfileOptions::new("maas-infra@1.1.0").replaces("maas-infra@1.0.0");
     cluster
-        .update_profiles(&ProfilesOptions::new([profile]))
+        .update_profiles(&ProfilesOptions::new(profile))
         .await
         .unwrap();
     let error = wait().await.unwrap_err();
