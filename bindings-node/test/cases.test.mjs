@@ -218,7 +218,11 @@ function judge(expect, { value, error }, text) {
     assert.ok(error.code, `no error of ours: ${inspect(error)}`);
     const { message_contains = [], ...fields } = expect.error;
     contains(info(error), fields, 'error');
-    for (const part of [message_contains].flat()) assert.ok(error.message.includes(part), `"${part}" is not in "${error.message}"`);
+    // The cases are written in snake case, and a hint names an option as JavaScript spells it.
+    const spellings = (part) => [part, part.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase())];
+    for (const part of [message_contains].flat()) {
+      assert.ok(spellings(part).some((text) => error.message.includes(text)), `"${part}" is not in "${error.message}"`);
+    }
     for (const secret of SECRETS) {
       assert.ok(!inspect(error, { depth: 9, showHidden: true }).includes(secret), 'a secret is in the error');
     }

@@ -35,7 +35,7 @@ for (const path of pages.filter((page) => examples(page).length > 0)) {
     cpSync(join(source, 'examples', 'site'), join(folder, 'site'), { recursive: true });
     writeFileSync(join(folder, 'servers.mjs'), `
       import { testbed } from 'palette-maas';
-      await testbed.start({ virtualTime: true, healthy: true, environment: true });`);
+      globalThis.simulatedClock = (await testbed.start({ virtualTime: true, healthy: true, environment: true })).clock;`);
     // An example that imports `maas`, or `palette` and `testbed`, starts a new program. Any other example continues the previous one.
     const programs = [];
     for (const block of examples(path)) {
@@ -47,6 +47,7 @@ for (const path of pages.filter((page) => examples(page).length > 0)) {
       writeFileSync(file, program
         .replace(`'http://maas.example:5240/MAAS', 'consumer:token:secret'`, '')
         .replace(`'https://api.spectrocloud.com', 'my-api-key', { project: 'Default' }`, '')
+        .replaceAll('await setTimeout(', 'await simulatedClock.advance(')
         .replaceAll(`'consumer:token:secret'`, 'process.env.MAAS_API_KEY'));
       const { stdout } = await promisify(execFile)(process.execPath, ['--import', './servers.mjs', file], { cwd: folder, timeout: 300_000, maxBuffer: 1 << 26 });
       assert.notEqual(stdout, '');

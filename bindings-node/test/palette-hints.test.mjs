@@ -110,7 +110,7 @@ test('the documented lines compile with the settings of `tsc --init`', () => {
   const tsc = (...words) => execFileSync(process.execPath, [createRequire(import.meta.url).resolve('typescript/bin/tsc'), ...words], { cwd: folder, encoding: 'utf8' });
   tsc('--init');
   try {
-    tsc('--noEmit', '--types', 'node');
+    tsc('--noEmit', '--types', 'node', '--typeRoots', join(source, 'bindings-node/node_modules/@types'));
   } catch (error) {
     assert.fail(error.stdout);
   }

@@ -40,10 +40,12 @@ def test_the_examples_run(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyP
     monkeypatch.chdir(tmp_path)
     names: dict[str, object] = {}
     with testbed.start(virtual_time=True, healthy=True) as bed, testbed.environment(bed):
+        names["simulated_clock"] = bed.clock
         for block in blocks:
             block = block.replace('("http://maas.example:5240/MAAS", "consumer:token:secret"', ".from_env(")
             block = block.replace('("https://api.spectrocloud.com", "my-api-key", ', ".from_env(")
             block = block.replace('"consumer:token:secret"', repr(os.environ["MAAS_API_KEY"]))
+            block = block.replace("time.sleep(", "simulated_clock.advance(")
             exec(compile(block, path, "exec"), names)
 
 

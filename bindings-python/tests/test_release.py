@@ -166,6 +166,8 @@ class TypeComparison:
         aliases = [member for member in members if member.is_alias and member.target_path.startswith("palette_maas.")]
         names = [(alias.name, alias.target_path.rpartition(".")[2]) for alias in aliases]
         self.current_names = {old: new for old, new in names if old != new}
+        values = ((member.name, member.value) for member in members if not member.is_alias and member.is_attribute)
+        self.literals = {name: str(value) for name, value in values if str(value).startswith("Literal[")}
 
     def find_changes(self, old: Any, new: Any) -> Iterator[str]:
         for name, before in old.members.items():
@@ -218,7 +220,10 @@ class TypeComparison:
             case (ast.Tuple(), ast.Tuple()) | (ast.List(), ast.List()):
                 return len(wide.elts) == len(narrow.elts) and all(map(self.includes_node, wide.elts, narrow.elts))
         names = [ast.unparse(node) for node in (wide, narrow)]
-        return len({self.current_names.get(name, name) for name in names}) == 1
+        if len({self.current_names.get(name, name) for name in names}) == 1:
+            return True
+        literals = [self.literals.get(name.rpartition(".")[2]) for name in names]
+        return all(literals) and self.includes(str(literals[0]), str(literals[1]))
 
 
 def split_union(node: ast.expr) -> list[ast.expr]:

@@ -34,7 +34,10 @@ class Model(_native.Model):
     __slots__ = ()
 
     def __repr__(self) -> str:
-        return f"{type(self).__name__}({', '.join(summarize(self))})"
+        return f"{type(self).__name__}({', '.join(self._shown())})"
+
+    def _shown(self) -> list[str]:
+        return summarize(self)
 
     def __str__(self) -> str:
         name = self._name()

@@ -28,6 +28,9 @@ def missing(of: object, name: str, find_advice: Callable[[], str | None]) -> Att
     public = (it for it in dir(cls) if not it.startswith("_"))
     current = [it for it in public if not hasattr(_look_up(cls, it), "__deprecated__")]
     near = _native.suggest_by_spelling(name, current)
+    if isinstance(of, _native.Model) and not (near or "").endswith(f"_{name}"):
+        # A model has no disruptive method, so Python can correct the typo itself.
+        return AttributeError(message, name=name, obj=of)
     return attribute_error(f"{message}; did you mean {near!r}?" if near else message, name)
 
 

@@ -23,7 +23,7 @@ OWN_DETAILS = {
     "DeployCheck": ("deployable", "problems"),
     "Diagnosis": ("cause",),
     "Difference": ("present", "wanted"),
-    "Event": ("kind", "severity", "reason", "description", "message"),
+    "Event": ("kind", "severity", "reason", "message"),
     "MachineChange": ("kind",),
     "NodeCertificates": ("authorities",),
     "Outcome": ("system_id", "done", "code", "message"),

@@ -187,10 +187,9 @@ mod tests {
     #[test]
     fn every_listed_example_belongs_to_a_call() {
         for (call, _) in EXAMPLE_OPTIONS {
-            assert!(
-                sdk_transport::definition::find::<maas_client::Client>(call).is_ok(),
-                "{call}"
-            );
+            let in_maas = sdk_transport::definition::find::<maas_client::Client>(call);
+            let in_palette = sdk_transport::definition::find::<palette_client::Client>(call);
+            assert!(in_maas.is_ok() || in_palette.is_ok(), "{call}");
         }
     }
 }

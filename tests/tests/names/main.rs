@@ -40,7 +40,7 @@ const MAAS_EXCEPTIONS: Exceptions = &[(
 const PALETTE_EXCEPTIONS: Exceptions = &[
     (&["ResourceRoles"], "Palette gives these objects no name"),
     (
-        &["CloudConfig", "LogRequest", "Rbac", "SplunkSink"],
+        &["LogRequest", "Rbac", "SplunkSink"],
         "no route lists these objects (for `Rbac`, those of a workspace), so a name is rejected",
     ),
     (

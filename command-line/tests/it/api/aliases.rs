@@ -239,7 +239,8 @@ async fn alias_expansion_leaves_real_and_mistyped_commands_unchanged() {
     for (words, expected) in [
         ("machine get node01 node02", "'node02'"),
         ("machines lst", "try `list`"),
-        ("machine deplyo", "try `deploy`"),
+        // A suggestion by spelling never names a disruptive call.
+        ("machine deplyo", "--help` to list the commands"),
     ] {
         testbed.history().clear();
         let (code, _, err) = maas(words).await;

@@ -6,12 +6,14 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 use serde_json::{Value, json};
 
 use super::checker::results::control_plane_of;
+use super::checker::wanted::effective_differences;
 use super::commands::Users;
 use super::documents::{Subject, any_machine, first_cluster, first_gateway};
 use super::lab::Lab;
 use super::other_people::{OTHER_USER, TROUBLE_SECONDS, try_action};
 use super::steps::{Apply, Command, OtherAction};
 use crate::checks::Check;
+use crate::differences::Difference;
 
 const APPLY: Command = Command::Apply(Apply::APPROVED);
 const APPLY_GATEWAY: Command = Command::ApplyGateway(Apply::APPROVED);
@@ -230,18 +232,22 @@ async fn resize_gateway(lab: &Lab) {
     }
 
     let after = lab.checker().cluster(Subject::Gateway).unwrap();
-    let mut expected = before.settings;
-    for pool in expected["pools"]
-        .as_object_mut()
-        .unwrap()
-        .values_mut()
-        .filter(|_| is_resized)
-    {
-        pool["size"] = 3.into();
-    }
-    let evidence = || format!("`resize` gives {}, not {expected}", after.settings);
+    let is_new_size = |change: &Difference| {
+        let is_size = matches!(
+            change.segments()[..],
+            ["pools", _, "size"] | ["pools", _, "config", "size"]
+        );
+        is_resized && is_size && change.after == 3
+    };
+    let changes = effective_differences(&before.settings, &after.settings);
+    let unnamed = changes.iter().find(|change| !is_new_size(change));
+    let fault = unnamed.map(|change| format!("`resize` changes {change}"));
+    lab.trace.record(Check::NamedChanges.forbids(fault));
+
+    let has_size = !is_resized || control_plane_of(&after)["size"] == 3;
+    let evidence = || "`resize` has not stored the size".to_owned();
     lab.trace
-        .record(Check::NamedChanges.requires(after.settings == expected, evidence));
+        .record(Check::Converges.requires(has_size, evidence));
 }
 
 /// Returns a document without limits and constraints, which keeps what the cluster cannot change.

@@ -42,16 +42,16 @@ async fn ambiguous_profile_name_requires_a_version() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn name_that_cannot_be_looked_up_is_rejected_instead_of_not_found() {
+async fn cloud_config_is_found_by_the_name_of_its_cluster_and_not_by_its_own() {
     let (testbed, palette) = start_testbed().await;
     let cluster = create_running_cluster(&testbed, &palette).await;
     let cluster = cluster.get().await.unwrap();
-    let config = palette.cloud_config(cluster.cloud_config_uid().unwrap());
-    let config = config.get().await.unwrap();
+    let config = palette.cloud_config("c1").get().await.unwrap();
+    assert_eq!(Some(&*config.metadata.uid), cluster.cloud_config_uid());
 
     let by_name = palette.cloud_config(config.metadata.name);
     let error = by_name.node_pool("workers").delete().await.unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::InvalidInput, "{error}");
+    assert!(error.to_string().contains("use one of: \"c1\""), "{error}");
 
     let unknown = palette.cloud_config("0123456789abcdef01234567");
     assert_eq!(unknown.get().await.unwrap_err().kind(), ErrorKind::NotFound);

@@ -46,7 +46,7 @@ fn edits() -> Vec<Value> {
         json!({"tags": ["virtual"]}),
         json!({"architecture": "arm64"}),
         json!({"use_lxd_vm": true}),
-        json!({"network": {"network_name": "lab"}}),
+        json!({"network": {"name": "lab"}}),
         json!({"workers_on_control_plane": true}),
         json!({"kubeadm_configuration": "preKubeadmCommands: [\"true\"]\n"}),
         json!({"cluster_api_configuration": "maasMachineTemplate: {}\n"}),
@@ -175,6 +175,7 @@ async fn gateway_grows_by_either_route_and_keeps_its_settings() {
             .manifest(&gateways.pairing_code().await.unwrap())
             .await
             .unwrap();
+        palette.clock().sleep(Duration::from_secs(60)).await;
         let listed = gateways.list().await.unwrap();
         let gateway = palette.gateway(listed.iter().find(|it| !it.is_running()).unwrap());
         let error = gateway.resize(3).await.unwrap_err();

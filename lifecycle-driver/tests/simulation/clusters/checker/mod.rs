@@ -14,7 +14,7 @@ pub(super) mod results;
 pub(super) mod run;
 mod settings;
 mod unknown_maas;
-mod wanted;
+pub(super) mod wanted;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -38,7 +38,7 @@ fn is_default(name: &str, value: &Value) -> bool {
 }
 
 /// Returns the differences that have a meaning for Palette.
-pub(super) fn effective_differences(before: &Value, after: &Value) -> Vec<Difference> {
+pub(crate) fn effective_differences(before: &Value, after: &Value) -> Vec<Difference> {
     let mut found = differences(&[], before, after);
     found.retain(|it| {
         let name = it.path.last().map_or("", String::as_str);
