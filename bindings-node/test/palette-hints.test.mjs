@@ -98,11 +98,12 @@ test('the documented lines compile with the settings of `tsc --init`', () => {
   const blocks = (page) => [...readFileSync(join(source, page), 'utf8').matchAll(/^```js\n(.*?)^```$/gms)].map(([, block]) => block);
   const programs = [...blocks('bindings-node/README.md'), ...blocks('docs/tutorial.md'), blocks('docs/guide/palette-client.md').join('\n')];
   programs.push(`
-    import { type Endless, maas, palette } from 'palette-maas';
+    import { type Endless, maas, type Pages, palette } from 'palette-maas';
     import { Driver } from 'palette-maas/driver';
     const driver = new Driver(new maas.Client(), new palette.Client(), { maasApiKey: process.env.MAAS_API_KEY });
     await driver.preview({ ...(await driver.describe('lab')), description: process.env.DESCRIPTION });
     export const open = async (): Promise<Endless<palette.Event>> => new palette.Client().cluster('lab').followEvents();
+    export const pages: Pages<palette.Event> = new palette.Client().cluster('lab').followEvents();
     // @ts-expect-error: a device has no pool.
     console.log((await new maas.Client().nodes.get('abc')).pool.name, (await new maas.Client().machine('abc').get()).pool.name);`);
   for (const [index, program] of programs.entries()) writeFileSync(join(folder, `program-${index}.mts`), program);

@@ -65,7 +65,7 @@ export type Ask<T> = (to: List<T>, token: string | undefined, stop: AbortSignal)
  * const all = await client.clusters.list();
  * ```
  */
-export class Pages<T, Result extends List<T> = List<T>> extends Awaitable<Result> implements AsyncIterable<T> {
+export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
   readonly #ask: Ask<T>;
 
   /** @internal */
@@ -130,13 +130,13 @@ export class Pages<T, Result extends List<T> = List<T>> extends Awaitable<Result
   }
 
   /** @internal */
-  async _begin(): Promise<Result> {
+  async _begin(): Promise<List<T>> {
     const all = newList<T>();
     for await (const page of this.pages()) {
       for (const element of page) all.push(element);
       all.unreadable.push(...page.unreadable);
     }
-    return all as Result;
+    return all;
   }
 }
 
@@ -187,13 +187,21 @@ export class Endless<T> implements AsyncIterable<T> {
  * Awaiting gives an {@link Endless} stream, so an async function can return it. Only if the cluster is already being
  * deleted does awaiting give a list instead, once the cluster is gone.
  */
-export class EventStream<T> extends Pages<T, Endless<T> & List<T>> {
+export class EventStream<T> extends Pages<T> {
   readonly #isEnding: () => Promise<boolean>;
 
   /** @internal */
   constructor(ask: Ask<T>, isEnding: () => Promise<boolean>) {
     super(ask);
     this.#isEnding = isEnding;
+  }
+
+  /** Handles the stream, as `Promise.then` does. */
+  override then<A = Endless<T> & List<T>, B = never>(
+    fulfilled?: ((value: Endless<T> & List<T>) => A | PromiseLike<A>) | null,
+    rejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
+  ): Promise<A | B> {
+    return this._begin().then(fulfilled, rejected);
   }
 
   /** @internal */
@@ -203,7 +211,7 @@ export class EventStream<T> extends Pages<T, Endless<T> & List<T>> {
 
   /** @internal */
   override async _begin(): Promise<Endless<T> & List<T>> {
-    return (await this.#isEnding()) ? super._begin() : (new Endless<T>(this) as Endless<T> & List<T>);
+    return ((await this.#isEnding()) ? await super._begin() : new Endless<T>(this)) as Endless<T> & List<T>;
   }
 }
 

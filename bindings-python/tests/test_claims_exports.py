@@ -25,7 +25,8 @@ def test_python_has_every_call_of_the_rust_definitions():
         )
     }
     assert len(defined) > 650
-    assert defined - {call.name for call in list_calls()} == {"maas.version", "maas.machines.borrow", "palette.project", "palette.tenant"}
+    unlisted = {"maas.version", "maas.machines.borrow", "palette.project", "palette.tenant"}
+    assert defined - {call.name for call in list_calls()} == unlisted
 
 
 def test_every_async_class_has_the_methods_and_parameters_of_its_blocking_class():

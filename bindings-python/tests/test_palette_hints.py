@@ -107,6 +107,32 @@ def test_replacing_call_warns_about_what_it_removes(client, bed):
         cluster.set_scan_policy(kube_bench="0 1 * * 0", kube_hunter="0 3 * * 0")
 
 
+def test_new_tags_warn_about_those_that_they_remove(client, bed):
+    cluster = create_cluster(client, bed)
+    cluster.update(tags=["env:prod"])
+    with pytest.warns(UserWarning, match="has removed env;"):
+        cluster.update(tags=["team:a"])
+
+
+def test_attaching_an_unpublished_profile_warns(client, bed):
+    cluster = create_cluster(client, bed)
+    tag = next(pack.version for pack in client.packs.list() if pack.name == "nginx")
+    packs = [{"name": "nginx", "tag": tag}]
+    client.cluster_profiles.create(name="web", version="1.0.0", kind="add-on", cloud_type="maas", packs=packs)
+    with pytest.warns(UserWarning, match="web@1.0.0 has unpublished changes"):
+        cluster.update_profiles(profiles=["web@1.0.0"])
+
+    client.cluster_profile("web@1.0.0").publish()
+    with warnings.catch_warnings():
+        warnings.simplefilter("error")
+        cluster.update_profiles(profiles=["web@1.0.0"])
+
+
+def test_pool_update_without_a_setting_says_how_to_end_autoscaling(client):
+    cluster = client.cluster("lab")
+    assert "`max_size` to 0" in message_of(lambda: cluster.update_node_pool("workers", min_size=None, max_size=None))
+
+
 def test_errors_about_a_pool_name_the_right_option(client, bed):
     cluster = create_cluster(client, bed)
     assert "`node_labels`" in message_of(lambda: cluster.add_node_pool(name="gpu", labels={"a": "1"}, **MACHINES))

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use sdk_transport::{
     Error, ErrorKind, List, WaitOptions,
     definition::{calls, options},
+    warning::warn,
 };
 
 use crate::{
@@ -100,7 +101,7 @@ impl ClusterHandle {
         Ok(List::new(nodes, Vec::new()))
     }
 
-    /// Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+    /// Updates the cluster's description, or replaces all its tags or labels. To change its profiles or node pools, use
     /// [`ClusterHandle::update_profiles`] or [`ClusterHandle::update_node_pool`].
     ///
     /// # Errors
@@ -108,6 +109,7 @@ impl ClusterHandle {
     pub async fn update(&self, options: &ClusterUpdate) -> Result<(), Error> {
         let mut metadata = self.fetch_metadata_options().await?;
         let tags = options.tags.as_deref().map(labels_from_tags);
+        let stored = metadata.labels.clone().unwrap_or_default();
         metadata.labels = match (tags, options.labels.clone()) {
             (Some(_), Some(_)) => {
                 return Err(Error::invalid_input("`labels` cannot be combined with `tags`")
@@ -122,7 +124,18 @@ impl ClusterHandle {
             let annotations = metadata.annotations.get_or_insert_default();
             annotations.extend([description]);
         }
-        self.update_metadata(&metadata).await
+        self.update_metadata(&metadata).await?;
+
+        let kept = metadata.labels.unwrap_or_default();
+        let removed = stored.keys().filter(|key| !kept.contains_key(*key));
+        let removed: Vec<&str> = removed.map(String::as_str).collect();
+        if !removed.is_empty() {
+            warn(&format!(
+                "the given tags replace all tags, which has removed {}; to keep a tag, pass it again",
+                removed.join(", ")
+            ));
+        }
+        Ok(())
     }
 
     /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`]. This

@@ -100,6 +100,7 @@ mod cluster_wait;
 mod cursor;
 mod data_sink;
 mod developer_credit;
+mod drafts;
 mod ecr_registry;
 mod event;
 mod failure;

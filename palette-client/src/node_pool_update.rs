@@ -89,6 +89,19 @@ impl ClusterHandle {
         name: &str,
         options: &NodePoolUpdate,
     ) -> Result<(), Error> {
+        if *options == NodePoolUpdate::default() {
+            let error =
+                Error::invalid_input("no setting was given, and an empty value keeps a setting");
+            let hint = message![
+                "to turn autoscaling off, set ",
+                Suggestion::Option("max_size"),
+                " to 0"
+            ];
+            return Err(error
+                .with_hint(hint)
+                .with_operation("cluster.update_node_pool"));
+        }
+
         let handle = self.find_cloud_config().await?.node_pool(name);
         let current = handle.get().await?;
         let edited = options.clone().apply_to(&current);

@@ -6,13 +6,22 @@ use sdk_transport::warning::warn;
 use serde_json::{Map, Value};
 
 use crate::Client;
+use crate::drafts::{ATTACHING_CALLS, warn_about_drafts};
 use crate::replacing::find_reader;
 
-/// Runs a call for Python or Node.js, and warns if it has removed settings that the caller has not mentioned.
+/// Runs a call for Python or Node.js. Warns if it has removed settings that the caller has not mentioned, or has attached
+/// a profile with unpublished changes.
 ///
 /// # Errors
 /// The errors of the call.
 pub async fn invoke_and_warn(client: Client, name: &str, given: CallArgs) -> Result<Answer, Error> {
+    if ATTACHING_CALLS.contains(&name) {
+        let profiles = given.values().get("profiles").cloned().unwrap_or_default();
+        let answer = invoke(client.clone(), name, given).await?;
+        warn_about_drafts(&client.without_response_logs(), &profiles).await;
+        return Ok(answer);
+    }
+
     // The name of such a call is warning enough.
     if name.contains(".replace") || find_reader(name).is_none() {
         return invoke(client, name, given).await;

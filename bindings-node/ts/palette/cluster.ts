@@ -920,7 +920,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Updates the cluster's description, tags or labels. To change its profiles or node pools, use
+   * Updates the cluster's description, or replaces all its tags or labels. To change its profiles or node pools, use
    * `ClusterHandle.updateProfiles` or `ClusterHandle.updateNodePool`.
    *
    * @throws `INVALID_INPUT` if both `labels` and `tags` are set.

@@ -1956,8 +1956,8 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use
-        `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
+        """Updates the cluster's description, or replaces all its tags or labels. To change its profiles or node pools,
+        use `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
 
         Args:
             description: A description of the cluster.
@@ -4122,8 +4122,8 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's description, tags or labels. To change its profiles or node pools, use
-        `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
+        """Updates the cluster's description, or replaces all its tags or labels. To change its profiles or node pools,
+        use `ClusterHandle.update_profiles` or `ClusterHandle.update_node_pool`.
 
         Args:
             description: A description of the cluster.
