@@ -25,6 +25,8 @@ use super::tick::Tick;
 use crate::Problem;
 use crate::pools::context::ReportOnce;
 use crate::pools::context::error_codes::{NOT_SERVICED, STUCK};
+use crate::pools::context::hooks::Hook;
+use crate::pools::execute::hooks::call_hook_if_machine_owned;
 use crate::pools::observe::repair::ServiceSettings;
 use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
 use crate::problem::ignore_error_kinds;
@@ -47,6 +49,9 @@ pub(crate) async fn execute_repairs(
         if plan.decision.removes_fence {
             Box::pin(remove_fence(tick, plan)).await?;
         }
+        if has_recovered_after_failed_step(plan) {
+            Box::pin(undo_before_service(tick, plan)).await;
+        }
         if !store_decision(tick, plan, repairs.observer.service.as_deref()).await? {
             continue;
         }
@@ -64,6 +69,25 @@ pub(crate) async fn execute_repairs(
 
     repairs.fail_if_denied()?;
     repairs.wait_briefly_for_actions().await
+}
+
+/// Whether a decision closes an incident whose last step has ended while the machine was still unhealthy.
+fn has_recovered_after_failed_step(plan: &MachinePlan) -> bool {
+    let (before, after) = (&plan.input.incident, &plan.decision.incident);
+    let is_closed_without_step =
+        before.is_open() && !after.is_open() && before.attempt.is_none() && after.attempt.is_none();
+    let last_step_ms = before.tried.values().max().copied();
+    let has_failed_step = last_step_ms >= before.since_ms && last_step_ms > before.recovered_ms;
+    is_closed_without_step && has_failed_step && plan.input.health_failure.is_none()
+}
+
+/// Calls the hook that a failed step has omitted. It precedes the record of the recovery, so that no crash loses it.
+async fn undo_before_service(tick: Tick<'_>, plan: &MachinePlan) {
+    let id = &plan.input.system_id;
+    let called = call_hook_if_machine_owned(tick.ctx, tick.desired, id, Hook::AfterService);
+    if let Err(error) = called.await {
+        tick.report.warn(Problem::from_error(&error));
+    }
 }
 
 /// Executes the decisions of a rolling restart. Adds those that are stored to `stored`, for the caller to report.
