@@ -128,8 +128,8 @@ def test_attaching_an_unpublished_profile_warns(client, bed):
         cluster.update_profiles(profiles=["web@1.0.0"])
 
 
-def test_pool_update_without_a_setting_says_how_to_end_autoscaling(client):
-    cluster = client.cluster("lab")
+def test_pool_update_without_a_setting_says_how_to_end_autoscaling(client, bed):
+    cluster = create_cluster(client, bed)
     assert "`max_size` to 0" in message_of(lambda: cluster.update_node_pool("workers", min_size=None, max_size=None))
 
 

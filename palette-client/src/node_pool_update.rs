@@ -89,6 +89,8 @@ impl ClusterHandle {
         name: &str,
         options: &NodePoolUpdate,
     ) -> Result<(), Error> {
+        let handle = self.find_cloud_config().await?.node_pool(name);
+        let current = handle.get().await?;
         if *options == NodePoolUpdate::default() {
             let error =
                 Error::invalid_input("no setting was given, and an empty value keeps a setting");
@@ -102,8 +104,6 @@ impl ClusterHandle {
                 .with_operation("cluster.update_node_pool"));
         }
 
-        let handle = self.find_cloud_config().await?.node_pool(name);
-        let current = handle.get().await?;
         let edited = options.clone().apply_to(&current);
         let edited = edited.map_err(|error| error.with_operation("cluster.update_node_pool"))?;
         if edited == current.to_options() {
