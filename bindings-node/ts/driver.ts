@@ -12,7 +12,7 @@ import { invalidInput } from './error.js';
 import type {
   AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayDocument as GatewayFields, GatewayQuestion,
   GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, MachineSet, ObservedNode,
-  Preflight, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
+  Preflight, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 import { explainGuessedMethods } from './guessed-methods.js';
@@ -35,7 +35,7 @@ export { Operation, OperationStopped } from './operation.js';
 export type { DocumentCheck, DocumentKind, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type {
   SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
-  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
+  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
 export type { AppliedProfile, DeletedProfile, PackManifest, PackValueChange, ProfileChange, ProfilePack, ProfilePreview, VariableDefinition } from './lifecycle-types.js';
 export type { HeldMachine, HolderKind, MachineHolders } from './lifecycle-types.js';
@@ -58,6 +58,32 @@ export type ListedCluster = Cluster | ClusterSummary;
 
 /** Options for {@link Driver.upgradeGateway}. */
 export type GatewayUpgradeOptions = Pick<UpdateOptions, 'ignoreBlockers' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+
+/** The nodes that {@link Driver.replace} replaces. Set either `nodes` or `pool`. */
+export interface ReplaceSelection {
+  /** The nodes to replace, by hostname or MAAS system ID. */
+  nodes?: readonly string[];
+  /** The node pool whose nodes are all replaced. */
+  pool?: string;
+  /**
+   * The reason for marking each machine Broken in MAAS, so that it is not allocated again. Needs a MAAS administrator's
+   * key, a spare machine for each node, and a node pool that names a resource pool.
+   */
+  keepOut?: string;
+}
+
+/** Options for {@link Driver.replace}. */
+export type ReplaceOptions = ReplaceSelection & Pick<UpdateOptions, 'approveRepave' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+
+const SELECTION = ['nodes', 'pool', 'keepOut'];
+
+/** Separates the selection of a replacement from the other options. */
+function splitSelection<T extends ReplaceSelection>(options: T): [object, Omit<T, keyof ReplaceSelection>] {
+  const given = optionsOf(options);
+  decided(given, 'keepOut');
+  const { nodes, pool, keepOut, ...others } = given;
+  return [{ nodes, pool, keep_out: keepOut }, others];
+}
 
 /** Builds an operation's request, separating the limits from the operation's own options. */
 function withLimits(document: object, own: object, options?: OperationOptions, extra: unknown[] = []): Wanted {
@@ -499,6 +525,26 @@ export class Driver {
     const [own, limits] = splitLimits(what, options);
     const { service, hooks } = clusterServiceOf(own);
     return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], limits);
+  }
+
+  /**
+   * Replaces the named nodes, or all nodes of a pool, one at a time. Repeat the call to resume an interrupted run.
+   *
+   * A pool has one node fewer until a successor is ready. A control-plane node goes only if etcd keeps its quorum. The
+   * call needs `approveRepave`, or the result of {@link Driver.previewReplace} as `plan`.
+   */
+  replace(cluster: string | ClusterInput | ListedCluster, options: ReplaceOptions): Operation<ReplacedNodes> {
+    return new Operation(this.#native, 'replace', 'ReplacedNodes', () => {
+      const [selection, { approveRepave = false, ...limits }] = splitSelection(options);
+      const given = [targetOf(cluster), { ...selection, approve_repave: approveRepave }];
+      return { given, options: limits, known: [...APPLY_LIMITS, ...SELECTION, 'approveRepave'] };
+    });
+  }
+
+  /** Returns the plan for {@link Driver.replace}, without changing anything. To approve the result, pass it as `plan`. */
+  async previewReplace(cluster: string | ClusterInput | ListedCluster, options: ReplaceSelection & OperationOptions): Promise<ClusterPreview> {
+    const [selection, others] = splitSelection(options);
+    return this.#ask('preview_replace', 'ClusterPreview', [targetOf(cluster), selection], others);
   }
 
   /** Cancels a cluster that is still provisioning, and releases its resources. */

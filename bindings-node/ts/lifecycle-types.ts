@@ -3174,6 +3174,22 @@ export interface RepairedMachines {
 /** Approval state of a repave, which is a change that replaces nodes. */
 export type Repave = 'approved' | 'pending' | 'reverted';
 
+/** The result of replacing nodes of a cluster. */
+export interface ReplacedNodes {
+  /** The duration in seconds, on the driver's clock. */
+  duration_s: number;
+  /** The hostnames of the machines that this run has marked Broken. */
+  kept_out: string[];
+  /** The cluster's name. */
+  name: string;
+  /** The nodes that this run has replaced, in order. Omits those that an interrupted run had already removed. */
+  replaced: string[];
+  /** What is unfinished or not verified, such as a machine that MAAS could not release. */
+  warnings: Problem[];
+  /** Formats the value as text. */
+  toString(): string;
+}
+
 /**
  * A request to change the desired state, such as creating, updating or deleting a cluster.
  *
@@ -3971,6 +3987,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   ReleasedPools: { prints: true, fields: {} },
   RepairPreview: { prints: true, fields: { warnings: 'Problem' } },
   RepairedMachines: { prints: true, fields: {} },
+  ReplacedNodes: { prints: true, fields: { warnings: 'Problem' } },
   Resource: { prints: true, fields: {} },
   ServicePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   ServicedPools: { prints: true, fields: {} },

@@ -17,6 +17,7 @@ FURTHER_ARGUMENTS = {
     "force_delete": {"reason": "a test"},
     "install_gateway": {"manifest": "manifest.yaml"},
     "scale": {"size": 1},
+    **{method: {"pool": "workers"} for method in ("replace", "preview_replace")},
     **{method: {"machine": "node01"} for method in ("remove", "readmit")},
     **{method: {"machines": "node01"} for method in ("adopt", "preview_adopt", "disown", "preview_disown")},
 }

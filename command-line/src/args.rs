@@ -18,6 +18,7 @@ use crate::commands::gateway::upgrade::UpgradeArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
 use crate::commands::region_snapshot::TwinCommand;
 use crate::commands::repair::RepairArguments;
+use crate::commands::replace::ReplaceArguments;
 use crate::commands::scale::{PoolSizeArgs, ScaleArguments};
 use crate::commands::service_machines::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
@@ -210,6 +211,15 @@ pub(crate) enum Command {
         palette-maas scale edge-lab workers 3\n  \
         palette-maas scale edge-lab --pool workers --replicas 3")]
     Scale(ScaleArguments),
+    /// Replace nodes of a cluster, one at a time
+    ///
+    /// Deletes each node, and waits until its successor is ready. The pool has one node fewer meanwhile. A control-plane
+    /// node goes only if etcd keeps its quorum. Repeat the command to resume an interrupted run.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas replace edge-lab node03 --keep-out 'failed DIMM'\n  \
+        palette-maas replace edge-lab --pool workers --dry-run")]
+    Replace(ReplaceArguments),
     /// Stop provisioning a Palette cluster, and delete it
     ///
     /// Releases the machines that the cluster has so far. Unlike `delete`, it fails if provisioning has finished.
@@ -381,6 +391,7 @@ impl Command {
             Self::Service(arguments) => arguments.log_args,
             Self::Repair(arguments) => arguments.log_args,
             Self::Scale(arguments) => arguments.log_args,
+            Self::Replace(arguments) => arguments.log_args,
             Self::Abort(arguments) => arguments.log_args,
             Self::Gateway(GatewayCommand::Resize(arguments)) => arguments.log_args,
             _ => LogArgs::default(),

@@ -216,6 +216,7 @@ async fn dispatch_subcommand(
         Command::Abort(arguments) => commands::abort::run(invocation, arguments).await,
         Command::Gateway(command) => gateway::run(invocation, command).await,
         Command::Repair(arguments) => repair::run(invocation, arguments).await,
+        Command::Replace(arguments) => commands::replace::run(invocation, arguments).await,
         Command::Service(arguments) => service_machines::run(invocation, arguments).await,
         Command::Pools(command) => pools::run(invocation, command).await,
         // API commands were handled above.

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use cluster_api::drain_rule::DrainRule;
 use lifecycle_core::Millis;
 use palette_client::Kubeconfig;
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 use crate::gate::Permit;
 use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
@@ -67,8 +67,9 @@ pub(crate) struct ManagedWorkers {
     /// The warning for a user who may not read that time.
     pub(crate) unknown_remediation: Option<Problem>,
     pub(crate) can_suspend_remediation: bool,
-    /// The reason why a worker can be neither tested nor replaced.
     pub(crate) tests_unsupported_reason: Option<String>,
+    /// The reason why a repair cannot replace a worker.
+    pub(crate) replacement_unsupported_reason: Option<String>,
     pub(crate) drain_rules_error: Option<String>,
 }
 
@@ -91,7 +92,10 @@ impl ManagedWorkers {
                 "control-plane node {} is {}, but only workers are repaired",
                 node.name, node.state
             );
-            let hint = "check the node's machine in MAAS, and power it on if it is off";
+            let hint = message![
+                "power the node's machine on if it is off, or replace the node with ",
+                Suggestion::call_on("driver", "replace")
+            ];
             Problem::warning(NODE_NOT_READY, message)
                 .hint(hint)
                 .with_arg(arg::MACHINE, &*node.name)

@@ -49,6 +49,7 @@ mod reconcile;
 mod region;
 mod releases;
 mod remaining;
+mod replacement;
 mod set;
 #[doc(hidden)]
 pub mod simulated_host;
@@ -102,6 +103,7 @@ pub use reconcile::remainder::Remainder;
 pub use reconcile::updates::OperationUpdate;
 pub use region::OTHER_REGION;
 pub use remaining::{RemainingWork, WorkKind, WorkState};
+pub use replacement::{ReplaceOptions, ReplacedNodes};
 #[doc(hidden)]
 pub use set::stepwise;
 pub use set::{

@@ -31,9 +31,9 @@ pub use lifecycle_driver::{
     ManagementCluster, NOT_STARTED, OTHER_REGION, ObservedCondition, ObservedMachine, ObservedNode,
     Operation, OperationUpdate, PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange,
     ProfileDocument, ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions,
-    Remainder, RemainingWork, RepairStatus, Resource, ResourceKind, SavedPlan, SetCheck,
-    SetOptions, SetOutcome, SetPlan, SetPreview, Status, TOO_MANY_LOST, Unfinished, UnreadyPack,
-    VM_HOST_IN_USE, WatchOptions, WorkKind, WorkState,
+    Remainder, RemainingWork, RepairStatus, ReplaceOptions, ReplacedNodes, Resource, ResourceKind,
+    SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status, TOO_MANY_LOST,
+    Unfinished, UnreadyPack, VM_HOST_IN_USE, WatchOptions, WorkKind, WorkState,
     any::{AnyDocument, DocumentKind},
     document, gateway, progress,
 };

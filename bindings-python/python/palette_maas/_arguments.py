@@ -98,6 +98,10 @@ def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: b
     return {"machines": _name_list("machines", machines), "allowed": allowed, "watch": watch}
 
 
+def _replace(nodes: Sequence[str], pool: str | None, keep_out: str | None) -> dict[str, Any]:
+    return {"nodes": _name_list("nodes", nodes), "pool": pool, "keep_out": keep_out}
+
+
 def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
     meant = {name: value for name, value in (("machine", machine), ("zone", zone), ("tag", tag)) if value is not None}
     if len(meant) != 1:

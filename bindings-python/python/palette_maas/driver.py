@@ -27,7 +27,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
 from ._arguments import _ALL, Agreed as Agreed
-from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _service, _watch_options
+from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _replace, _service, _watch_options
 from ._calls import checked, decisive
 from ._data import given
 from ._deprecated import deprecated
@@ -94,6 +94,7 @@ from .lifecycle_types import (
     RepairPreview,
     RepairedMachines,
     RepairedServers,
+    ReplacedNodes,
     Resource,
     RoleBindingDocument,
     SavedPlan,
@@ -173,6 +174,7 @@ __all__ = [
     "RepairPreview",
     "RepairedMachines",
     "RepairedServers",
+    "ReplacedNodes",
     "Resource",
     "RoleBindingDocument",
     "SavedPlan",
@@ -674,6 +676,37 @@ class _Driver(Patchable):
         return self._begin("repair", [_target(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
 
     @checked
+    def replace(
+        self,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
+        *,
+        nodes: Sequence[str] = (),
+        pool: str | None = None,
+        keep_out: str | None = None,
+        approve_repave: bool = False,
+        plan: Agreed = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+    ) -> Operation[ReplacedNodes]:
+        """Replaces the named nodes, or all nodes of a pool, one at a time. Repeat the call to resume an interrupted run.
+
+        A pool has one node fewer until a successor is ready. A control-plane node goes only if etcd keeps its quorum.
+
+        Args:
+            cluster: The cluster's name or document, or a cluster from the Palette client.
+            nodes: The nodes to replace, by hostname or MAAS system ID.
+            pool: The node pool whose nodes are all replaced, instead of `nodes`.
+            keep_out: The reason for marking each machine Broken in MAAS, so that it is not allocated again. Needs a MAAS
+                administrator's key, a spare machine for each node, and a node pool that names a resource pool.
+            approve_repave: Approve the replacement. Without this or `plan`, the call raises `RefusedError`.
+            plan: The result of `preview_replace`, which approves the nodes that it lists.
+            max_lost: Maximum number or percentage of in-use machines to release.
+            timeout: Maximum duration, in seconds or as a `timedelta`. Default: the driver's timeout.
+        """
+        options = _replace(nodes, pool, keep_out) | {"approve_repave": approve_repave}
+        return self._begin("replace", [_target(cluster), options], ReplacedNodes, _limits(timeout, plan, ANY, max_lost))
+
+    @checked
     def abort(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
         """Cancels a cluster that is still provisioning, and releases its resources. See `apply()` for `timeout`."""
         return self._begin("abort", _target(cluster), DeletedCluster, _limits(timeout))
@@ -883,6 +916,19 @@ class Driver(_Driver):
     def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, self._native.ask("preview_update", _written(document), timeout))
+
+    def preview_replace(
+        self,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
+        *,
+        nodes: Sequence[str] = (),
+        pool: str | None = None,
+        keep_out: str | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> ClusterPreview:
+        """Returns the plan for `replace()`, without changing anything. To approve the result, pass it as `plan`."""
+        arguments = [_target(cluster), _replace(nodes, pool, keep_out)]
+        return given(ClusterPreview, self._native.ask("preview_replace", arguments, timeout))
 
     def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
@@ -1098,6 +1144,19 @@ class AsyncDriver(_Driver):
     async def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, await self._native.ask("preview_update", _written(document), timeout))
+
+    async def preview_replace(
+        self,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
+        *,
+        nodes: Sequence[str] = (),
+        pool: str | None = None,
+        keep_out: str | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> ClusterPreview:
+        """Returns the plan for `replace()`, without changing anything. To approve the result, pass it as `plan`."""
+        arguments = [_target(cluster), _replace(nodes, pool, keep_out)]
+        return given(ClusterPreview, await self._native.ask("preview_replace", arguments, timeout))
 
     async def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.

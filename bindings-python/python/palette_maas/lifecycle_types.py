@@ -3530,6 +3530,21 @@ class RepairedMachines(Data):
     """Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again."""
 
 
+class ReplacedNodes(Data):
+    """The result of replacing nodes of a cluster."""
+
+    duration_s: int
+    """The duration in seconds, on the driver's clock."""
+    kept_out: list[str]
+    """The hostnames of the machines that this run has marked Broken."""
+    name: str
+    """The cluster's name."""
+    replaced: list[str]
+    """The nodes that this run has replaced, in order. Omits those that an interrupted run had already removed."""
+    warnings: list[Problem]
+    """What is unfinished or not verified, such as a machine that MAAS could not release."""
+
+
 class RequestAbort(TypedDict):
     """Cancel the provisioning of a cluster, and release all of its machines."""
 

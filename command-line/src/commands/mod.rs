@@ -17,6 +17,7 @@ pub(crate) mod plan;
 pub(crate) mod pools;
 pub(crate) mod region_snapshot;
 pub(crate) mod repair;
+pub(crate) mod replace;
 pub(crate) mod scale;
 pub(crate) mod service_machines;
 pub(crate) mod simulate;

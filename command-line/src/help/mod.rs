@@ -27,7 +27,10 @@ const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
         "Inspect and export",
         &["status", "describe", "kubeconfig", "manifests", "inventory"],
     ),
-    ("Operate", &["pools", "gateway", "service", "repair"]),
+    (
+        "Operate",
+        &["pools", "gateway", "service", "repair", "replace"],
+    ),
     ("Call the APIs", &["maas", "palette"]),
     ("Simulate", &["simulate", "twin"]),
     (
@@ -77,7 +80,7 @@ pub(crate) fn is_api_command(name: &str) -> bool {
 pub(crate) fn output_formats(path: &str) -> &'static [&'static str] {
     match path {
         "plan" => &["table", "wide", "json", "yaml", "name", "markdown", "html"],
-        "apply" | "delete" | "service" | "repair" => {
+        "apply" | "delete" | "service" | "repair" | "replace" => {
             &["table", "wide", "json", "yaml", "name", "markdown"]
         }
         "scale" | "abort" | "gateway resize" | "pools adopt" | "pools disown" => {
@@ -191,7 +194,7 @@ pub(crate) fn can_skip_maas(path: &str) -> bool {
     let command = path.split(' ').next().unwrap_or_default();
     [
         "abort", "apply", "check", "delete", "describe", "doctor", "gateway", "init", "plan",
-        "scale", "status",
+        "replace", "scale", "status",
     ]
     .contains(&command)
 }

@@ -66,7 +66,7 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
             "begin_maintenance" => words("pools maintenance", None),
             "disown" => words("pools disown", None),
             "remove" => words("pools remove", None),
-            "abort" | "apply" | "check" | "describe" | "status" => words(method, None),
+            "abort" | "apply" | "check" | "describe" | "replace" | "status" => words(method, None),
             "preview" => words("plan", None),
             _ => return None,
         },

@@ -21,6 +21,7 @@ pub(crate) struct NodeTable {
     pub(crate) columns: &'static str,
     pub(crate) rows: Vec<Value>,
     repairs: Vec<RepairStatus>,
+    hint: Option<String>,
     packs: Vec<UnreadyPack>,
 }
 
@@ -80,6 +81,7 @@ impl NodeTable {
             rows,
             repairs: snapshot.repairs.clone(),
             packs: snapshot.unready_packs.clone(),
+            hint: replacement_hint(name, snapshot).filter(|_| !is_machine_pools),
         }
     }
 
@@ -105,10 +107,24 @@ impl NodeTable {
             .into_iter()
             .chain(table)
             .chain(repairs)
+            .chain(self.hint.filter(|_| shows_repairs).map(into_one_line))
             .chain(packs)
             .collect();
         Ok(parts.join("\n\n"))
     }
+}
+
+/// Says how to replace a cluster's first node that has joined and is not ready.
+fn replacement_hint(cluster: &str, snapshot: &Status) -> Option<String> {
+    let dead = snapshot
+        .nodes
+        .iter()
+        .find(|node| node.state == "NotReady")?;
+    let replace = command!("replace", cluster, dead.name);
+    Some(format!(
+        "If {} does not recover, run `{replace}`.",
+        dead.name
+    ))
 }
 
 /// Renders the table of machines that are unhealthy, in repair or stuck.

@@ -37,8 +37,8 @@ use crate::plan::steps;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::reconcile::Supervisor;
 use crate::{
-    ApplyOptions, ClusterFile, DeletionPreview, Driver, Operation, Preflight, SavedPlan, Status,
-    WatchOptions,
+    ApplyOptions, ClusterFile, ClusterPreview, DeletionPreview, Driver, Operation, Preflight,
+    ReplaceOptions, ReplacedNodes, SavedPlan, Status, WatchOptions,
 };
 
 /// A driver of any kind.
@@ -469,6 +469,38 @@ impl AnyDriver {
         with_cluster_driver!(self, driver => driver.describe(cluster).await)
     }
 
+    /// Returns what [`AnyDriver::replace`] would do. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of the cluster driver, and [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools.
+    pub async fn preview_replace(
+        &self,
+        cluster: &str,
+        options: &ReplaceOptions,
+    ) -> Result<ClusterPreview, Error> {
+        match self {
+            Self::Clusters(driver) => driver.preview_replace(cluster, options).await,
+            Self::ClusterApi(driver) => driver.preview_replace(cluster, options).await,
+            Self::Pools(_) => Err(not_a_cluster_error(cluster)),
+        }
+    }
+
+    /// Replaces nodes of the named cluster, one at a time.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools. The operation returns all later errors.
+    pub fn replace(
+        &self,
+        cluster: &str,
+        options: &ReplaceOptions,
+    ) -> Result<Operation<ReplacedNodes>, Error> {
+        match self {
+            Self::Clusters(driver) => Ok(driver.replace(cluster, options)),
+            Self::ClusterApi(driver) => Ok(driver.replace(cluster, options)),
+            Self::Pools(_) => Err(not_a_cluster_error(cluster)),
+        }
+    }
+
     /// Returns the kubeconfig of the named cluster.
     ///
     /// # Errors
@@ -524,6 +556,17 @@ pub async fn check_without_management(
 ) -> Result<Preflight, Error> {
     let cluster = inline_addon_files(document)?;
     Ok(run_only_maas_checks(maas, (&cluster).into(), why).await)
+}
+
+fn not_a_cluster_error(name: &str) -> Error {
+    let hint = message![
+        "replace a pool's machine with ",
+        Suggestion::call_on("driver", "remove")
+    ];
+    Error::invalid_input(format!(
+        "\"{name}\" refers to machine pools, not to a cluster"
+    ))
+    .with_hint(hint)
 }
 
 fn to_any<T: Into<AnyOutcome> + 'static>(operation: Operation<T>) -> Operation<AnyOutcome> {

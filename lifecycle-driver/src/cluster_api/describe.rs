@@ -22,6 +22,22 @@ use crate::status::repairs::add_quarantined_workers;
 use crate::{Problem, Status};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
+    let (document, warnings) = export_document_and_warnings(ctx, name).await?;
+    for problem in warnings {
+        warn(
+            &problem
+                .hint("applying the unchanged document keeps it")
+                .to_string(),
+        );
+    }
+    Ok(document)
+}
+
+/// The warnings name the settings that a document cannot hold.
+pub(super) async fn export_document_and_warnings(
+    ctx: &Context,
+    name: &str,
+) -> Result<(ClusterDocument, Vec<Problem>), Error> {
     let (observed, cluster) = read_existing_cluster_without_maas(ctx, name).await?;
     let infrastructure = (
         cluster.str_at("/spec/infrastructureRef/name"),
@@ -49,11 +65,8 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
         let problems: Vec<Problem> = refused.findings.into_iter().map(Problem::from).collect();
         problems_to_error(&problems)
     })?;
-    for finding in described.warnings {
-        let problem = Problem::from(finding).hint("applying the unchanged document keeps it");
-        warn(&problem.to_string());
-    }
-    Ok(described.document)
+    let warnings = described.warnings.into_iter().map(Problem::from);
+    Ok((described.document, warnings.collect()))
 }
 
 pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<Status, Error> {

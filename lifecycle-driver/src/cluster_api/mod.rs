@@ -24,6 +24,7 @@ mod preview;
 mod provider_version;
 mod reconciler;
 mod releases;
+mod replace;
 mod rollout_stages;
 mod scaling;
 mod settings;
@@ -232,6 +233,36 @@ impl ClusterApiDriver {
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
         reconciler::start_apply(&self.context, document.into(), options.clone())
+    }
+
+    /// Returns the plan for [`replace`](Self::replace), without changing anything.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) for an unknown cluster, pool or node, or any client error.
+    /// Problems that prevent the replacement are the preview's blockers.
+    pub fn preview_replace<'a>(
+        &'a self,
+        cluster: &'a str,
+        options: &'a crate::ReplaceOptions,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(replace::preview_replace(&self.context, cluster, options))
+    }
+
+    /// Replaces the named nodes, or all nodes of a pool, one at a time. Repeat the call to resume an interrupted run.
+    ///
+    /// A pool has one node fewer until a successor is ready. The call needs
+    /// [`approve_repave`](crate::ReplaceOptions::approve_repave) or a saved [`plan`](Self::plan).
+    ///
+    /// # Errors
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, `APPROVAL_NEEDED` or `TOO_MANY_LOST`.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) if a node does not leave, or its machine stays Deployed.
+    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout), and the errors of [`preview_replace`](Self::preview_replace).
+    pub fn replace(
+        &self,
+        cluster: &str,
+        options: &crate::ReplaceOptions,
+    ) -> Operation<crate::ReplacedNodes> {
+        replace::start_replace(&self.context, cluster, options)
     }
 
     pub(crate) fn assess<'a>(

@@ -120,8 +120,8 @@ fn subject_of_type(type_name: &str, fields: &Value) -> Result<Option<Subject>, E
         }
         // Several kinds of resource have these results.
         "AppliedCluster" | "ClusterPreview" | "DeletedCluster" | "DeletionPreview"
-        | "RepairedMachines" | "RepairPreview" | "SavedPlan" | "ServicedPools"
-        | "ServicePreview" => return Ok(None),
+        | "RepairedMachines" | "RepairPreview" | "ReplacedNodes" | "SavedPlan"
+        | "ServicedPools" | "ServicePreview" => return Ok(None),
         "CreatedCluster" | "UpdatedCluster" => Some(DocumentKind::Cluster),
         "Gateway" | "InstalledGateway" => Some(DocumentKind::Gateway),
         "AdoptedMachines" | "AdoptionPreview" | "AppliedPools" | "DisownedMachines"

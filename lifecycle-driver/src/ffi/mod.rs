@@ -24,8 +24,8 @@ use crate::pools::{
 use crate::{
     AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, CreatedCluster,
     DeletedCluster, DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover,
-    MachineHolders, OfflinePreview, Preflight, Problem, ProfilePreview, Resource, SetCheck,
-    SetOutcome, SetPreview, UpdatePreview, UpdatedCluster,
+    MachineHolders, OfflinePreview, Preflight, Problem, ProfilePreview, ReplacedNodes, Resource,
+    SetCheck, SetOutcome, SetPreview, UpdatePreview, UpdatedCluster,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
@@ -53,7 +53,8 @@ impl AnyDriver {
     ///
     /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
     /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`
-    /// and `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
+    /// and `install_gateway` (document, manifest path). Both cluster drivers have `replace` (name, options).
+    /// Machine pools also have `watch` (document or path).
     ///
     /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
     ///
@@ -86,6 +87,7 @@ impl AnyDriver {
     /// | any | `preview_delete` | name or document |
     /// | any | `preview_service`, `preview_repair` | name or document, options |
     /// | Palette, Cluster API | `kubeconfig` | name |
+    /// | Palette, Cluster API | `preview_replace` | name, options |
     /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
     /// | Palette | `read_back` | list of resources |
@@ -180,6 +182,7 @@ displayable_types![
     ReleasedPools,
     RepairPreview,
     RepairedMachines,
+    ReplacedNodes,
     Resource,
     ServicePreview,
     ServicedPools,

@@ -17,7 +17,7 @@ use crate::any::{AnyDriver, DocumentKind};
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
 use crate::set::saved_plans::{FAIL_FAST, raise_blockers};
-use crate::{ApplyOptions, Operation, SavedPlan, SetPlan, UpdateOptions};
+use crate::{ApplyOptions, Operation, ReplaceOptions, SavedPlan, SetPlan, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -25,6 +25,7 @@ enum OperationRequest {
     Apply(DocumentArg, ApplyOptions, #[serde(default)] Option<PathBuf>),
     // Draining workers needs the document, not only the name.
     Delete(Target),
+    Replace(Target, ReplaceOptions),
     // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
@@ -203,6 +204,10 @@ fn dispatch(
                     .into_json()
             }
         },
+        OperationRequest::Replace(target, options) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            driver.replace(&name, &options)?.into_json()
+        }
         OperationRequest::Create(source) => {
             let cluster = source.parse_cluster()?;
             palette()?.create(&cluster, &cluster.positions).into_json()

@@ -13,7 +13,7 @@ use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
 use crate::palette::gateway::{GatewayAnswers, vendor_installers};
 use crate::pools::{AdoptOptions, RepairOptions, ServiceOptions};
-use crate::{Created, DeletionPreview, Status};
+use crate::{Created, DeletionPreview, ReplaceOptions, Status};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -24,6 +24,7 @@ enum Query {
     Status(Target),
     Describe(Target),
     Kubeconfig(Target),
+    PreviewReplace(Target, ReplaceOptions),
     MachineHolders,
     BeginMaintenance(MachineSet),
     EndMaintenance(MachineSet),
@@ -127,6 +128,10 @@ pub(super) async fn run_query(
                 .document,
         ),
         Query::Kubeconfig(target) => to_json(&read_kubeconfig(driver, &target).await?.expose()),
+        Query::PreviewReplace(target, options) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            to_json(&driver.preview_replace(&name, &options).await?)
+        }
         Query::Preflight(source) => {
             let cluster = source.parse_cluster()?;
             to_json(&palette()?.preflight(&cluster, &cluster.positions).await)

@@ -41,6 +41,7 @@ use crate::maas_access::is_maas_configured;
 
 use super::commands::follow::{start_cluster_event_stream, start_gateway_event_stream};
 use super::commands::profile_export::Overrides;
+use super::commands::replace::{preview_replace, start_replace};
 use super::commands::scale::{Resize, start_gateway_resize, start_scale};
 use super::commands::update::{
     UpdatedCluster, build_profile_update_request, preview_cluster_update, start_update,
@@ -308,6 +309,36 @@ impl Driver {
     /// [`Timeout`](sdk_transport::ErrorKind::Timeout), and the errors of [`Driver::preview_scale`].
     pub fn scale(&self, cluster: &str, pool: Option<&str>, size: u32) -> Operation<AppliedCluster> {
         start_scale(&self.context, cluster, pool, size)
+    }
+
+    /// Returns the plan for [`replace`](Self::replace), without changing anything.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound) for an unknown cluster, pool or node, or any client error.
+    /// Problems that prevent the replacement are the preview's blockers.
+    pub fn preview_replace<'a>(
+        &'a self,
+        cluster: &'a str,
+        options: &'a crate::ReplaceOptions,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(preview_replace(&self.context, cluster, options))
+    }
+
+    /// Replaces the named nodes, or all nodes of a pool, one at a time. Repeat the call to resume an interrupted run.
+    ///
+    /// A pool has one node fewer until a successor is ready. The call needs
+    /// [`approve_repave`](crate::ReplaceOptions::approve_repave) or a saved [`plan`](Self::plan).
+    ///
+    /// # Errors
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, `APPROVAL_NEEDED` or `TOO_MANY_LOST`.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) if a node does not leave, or its machine stays Deployed.
+    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout), and the errors of [`preview_replace`](Self::preview_replace).
+    pub fn replace(
+        &self,
+        cluster: &str,
+        options: &crate::ReplaceOptions,
+    ) -> Operation<crate::ReplacedNodes> {
+        start_replace(&self.context, cluster, options)
     }
 
     /// Builds the request that changes a cluster's profile from one document's to another's. Reads no cluster.

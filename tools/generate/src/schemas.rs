@@ -76,6 +76,7 @@ pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
         "released-pools" ReleasedPools,
         "repair-preview" RepairPreview,
         "repaired-servers" RepairedMachines,
+        "replaced-nodes" lifecycle_driver::ReplacedNodes,
         "service-preview" ServicePreview,
         "serviced-pools" ServicedPools,
         "set-check" SetCheck,

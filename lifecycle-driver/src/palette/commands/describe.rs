@@ -27,6 +27,7 @@ use crate::palette::plan::sections::role_bindings::export_role_bindings;
 use crate::palette::plan::sections::schedules::schedules_to_document;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::node_pool_spec::build_skeleton_pool;
+use crate::palette::store::node_pool_spec::settings_without_field;
 use crate::palette::store::profiles::ObservedProfiles;
 use crate::{Problem, Status};
 
@@ -200,29 +201,10 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
     );
 
     for pool in &stored.pools {
+        let names = settings_without_field(pool).into_iter();
         add(
             &format!("pool \"{}\"", pool.name),
-            &[
-                (!pool.additional_tags.is_empty(), "resource tags"),
-                (
-                    pool.network
-                        .as_ref()
-                        .is_some_and(|network| *network != Default::default()),
-                    "network",
-                ),
-                (
-                    is_set(&pool.override_kubeadm_configuration),
-                    "kubeadm overrides",
-                ),
-                (
-                    is_set(&pool.cluster_api_configuration),
-                    "Cluster API overrides",
-                ),
-                (
-                    is_set(&pool.health_check_configuration),
-                    "health check overrides",
-                ),
-            ],
+            &Vec::from_iter(names.map(|name| (true, name))),
         );
     }
 

@@ -362,7 +362,7 @@ impl Resize {
             };
             let field = expectation
                 .find_awaited(&status)
-                .caused_by(watch.rejected_key.as_ref());
+                .caused_by(watch.stall_cause.as_ref());
             if report.is_timed_out(&context.watch) {
                 return Ok(ControlFlow::Break(Err(watch.timeout_error(&field))));
             }

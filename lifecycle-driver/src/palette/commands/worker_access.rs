@@ -3,7 +3,7 @@
 use async_trait::async_trait;
 use jiff::SignedDuration;
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion};
 use serde_json::Value;
 
 use super::describe::fetch_kubeconfig;
@@ -91,6 +91,10 @@ impl ClusterManager for Context {
                 "cannot run hardware tests in a Palette cluster: Palette would replace the machine"
                     .to_owned(),
             ),
+            replacement_unsupported_reason: Some(format!(
+                "a repair replaces no node of a Palette cluster; use {}",
+                Suggestion::call_on("driver", "replace")
+            )),
             ..ManagedWorkers::default()
         };
 

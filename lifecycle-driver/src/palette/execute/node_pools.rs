@@ -1,15 +1,23 @@
 //! The requests that add and change node pools.
 
-use palette_client::NodePoolOptions;
+use std::ops::ControlFlow;
+
+use palette_client::{NodePoolHandle, NodePoolOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use super::sender::UpdateSender;
+use crate::ObservedNode;
+use crate::palette::observe::nodes::list_pool_nodes;
 use crate::palette::plan::sections::node_pools::{clamp_pool_size, select_nodes_to_remove};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
 use crate::palette::store::node_pool_spec::{
     NodePoolSpec, desired_autoscaling_bounds, keep_order_if_same_items,
 };
 use crate::problem::none_if_not_found;
+use crate::reconcile::{Wait, poll_until};
+use crate::replacement::deletion::{
+    LEAVE_WITHIN_MS, has_begun_to_leave, is_refusal, node_stays_error,
+};
 
 pub(crate) async fn upsert_pool(
     sender: &UpdateSender<'_>,
@@ -52,7 +60,7 @@ pub(crate) async fn upsert_pool(
 
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.status).0 {
-        none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
+        Box::pin(delete_node(sender, &handle, node)).await?;
     }
     if is_gateway_cluster(sender.document) {
         return Box::pin(
@@ -63,4 +71,36 @@ pub(crate) async fn upsert_pool(
         .await;
     }
     sender.permit.update_pool(&handle, &options).await
+}
+
+/// Deletes a node, and waits until it has begun to leave. Otherwise the scale-down would remove another node.
+async fn delete_node(
+    sender: &UpdateSender<'_>,
+    pool: &NodePoolHandle,
+    node: &ObservedNode,
+) -> Result<(), Error> {
+    let context = sender.context;
+    let stays =
+        |refusal| node_stays_error(&node.name, refusal).with_evidence("pool size", "not changed");
+    match none_if_not_found(sender.permit.delete_node(pool, &node.uid).await) {
+        Err(error) if is_refusal(&error) => return Err(stays(Some(&error))),
+        sent => sent?,
+    };
+
+    let sent_ms = context.now_ms();
+    let poll = || async {
+        let nodes = list_pool_nodes(pool.clone(), &node.pool).await?;
+        if has_begun_to_leave(&node.uid, &nodes) {
+            return Ok(ControlFlow::Break(()));
+        }
+        if context.now_ms() - sent_ms >= LEAVE_WITHIN_MS {
+            return Err(stays(None));
+        }
+        let line = format!(
+            "{} ({}): waiting for it to begin to leave",
+            node.name, node.pool
+        );
+        Ok(ControlFlow::Continue(Wait::explained(line)))
+    };
+    poll_until(&context.clock, &context.watch, sender.report, poll).await
 }

@@ -404,7 +404,7 @@ impl<'a> UpdateReconciler<'a> {
             &self.watch.last,
             &self.watch.context.policy.timings,
         );
-        awaited.caused_by(self.watch.rejected_key.as_ref())
+        awaited.caused_by(self.watch.stall_cause.as_ref())
     }
 
     fn foreign_repave_error(&self) -> Error {

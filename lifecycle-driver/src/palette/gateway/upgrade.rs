@@ -183,7 +183,7 @@ async fn wait_for_nodes(
 
         let awaited = goal
             .awaited(name, &status, &context.policy.timings)
-            .caused_by(watch.rejected_key.as_ref());
+            .caused_by(watch.stall_cause.as_ref());
         if report.is_timed_out(&context.watch) {
             return Ok(ControlFlow::Break(Err(watch.timeout_error(&awaited))));
         }

@@ -123,6 +123,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let (record_labels, labels) = metadata.labels.clone().into_iter().partition(|(key, _)| {
         key.starts_with(SECRET_LABEL_PREFIX)
             || key.starts_with(STORED_FORM_LABEL_PREFIX)
+            || key.starts_with(crate::replacement::record::LABEL_PREFIX)
             || key == RELEASING_LABEL
     });
 

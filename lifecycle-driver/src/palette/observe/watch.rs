@@ -8,6 +8,7 @@ use palette_client::{Cluster, ClusterHandle, ClusterOverview, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::account_key::check_account_key;
+use super::bmc::find_unreachable_bmc;
 use super::cluster::{fetch_cluster, fetch_repave_time};
 use super::event_feed::EventFeed;
 use super::node_machines::NodeMachines;
@@ -59,8 +60,8 @@ pub(crate) struct ClusterWatch<'a> {
     /// The optional field that Palette omits, and since when.
     omission: Option<(Omission, Millis)>,
     has_reported_omission: bool,
-    /// Set if MAAS rejected the key of the cluster's cloud account in the last test.
-    pub(crate) rejected_key: Option<Problem>,
+    /// What the last test has found: that MAAS rejects the cloud account's key, or cannot reach a leaving node's BMC.
+    pub(crate) stall_cause: Option<Problem>,
     rechecked_ms: Millis,
     /// False for a watch without a goal, whose cluster may be idle.
     pub(crate) explains_stalls: bool,
@@ -89,7 +90,7 @@ impl<'a> ClusterWatch<'a> {
             approved_ms: None,
             omission: None,
             has_reported_omission: false,
-            rejected_key: None,
+            stall_cause: None,
             rechecked_ms: context.now_ms(),
             explains_stalls: true,
             last: Status::default(),
@@ -256,6 +257,14 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
+    /// Whether the last poll has lacked the readiness of a node.
+    pub(crate) fn omits_node_readiness(&self) -> bool {
+        matches!(
+            self.omission,
+            Some((Omission::NodeReadiness | Omission::Both, _))
+        )
+    }
+
     /// Fails if the cluster is in a state from which no change can finish.
     pub(crate) fn fail_if_ended(&self, status: &Status) -> Result<(), Error> {
         match ClusterState::from_status(status) {
@@ -295,8 +304,11 @@ impl<'a> ClusterWatch<'a> {
         self.rechecked_ms = now_ms;
         if let Ok(stored) = Box::pin(fetch_cluster(self.context, &self.uid)).await {
             let problem = Box::pin(check_account_key(self.context, &stored.account)).await;
-            self.rejected_key = problem.filter(Problem::is_error);
+            self.stall_cause = problem.filter(Problem::is_error);
             self.rollout.update_settings(&stored);
+        }
+        if let (None, Some(maas)) = (&self.stall_cause, self.context.maas.client()) {
+            self.stall_cause = Box::pin(find_unreachable_bmc(maas, &self.last)).await;
         }
     }
 

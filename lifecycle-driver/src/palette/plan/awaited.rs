@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Timings, ms_of};
+use lifecycle_core::{MachineStatus, Timings, ms_of};
 use palette_client::rollout::QUIET_MARGIN_MS;
 use sdk_transport::{Suggestion, message};
 
@@ -120,8 +120,16 @@ fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awai
     }
 
     let object = format!("node \"{}\"", node.name);
+    let mut machines = status.machines.iter();
+    let machine = machines.find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
     let awaited = if node.is_deleting() {
-        let hint = "check whether a PodDisruptionBudget blocks the node's drain";
+        let hint = if machine.is_some_and(|machine| machine.status != MachineStatus::Deployed) {
+            "check the machine's BMC, because MAAS must power the machine off to release it"
+        } else if machine.is_some() {
+            "check whether a PodDisruptionBudget blocks the node's drain"
+        } else {
+            "check whether a PodDisruptionBudget blocks the node's drain, and whether MAAS reaches the machine's BMC"
+        };
         Awaited::new("status.instanceState", &object, "be Deleted", hint)
     } else if status.unknown_machines.contains(&node.name) {
         // Palette shows nothing between a machine's allocation and its node's readiness.
@@ -137,8 +145,6 @@ fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awai
         Awaited::new("status.ready", &object, "be true", hint)
     };
 
-    let mut machines = status.machines.iter();
-    let machine = machines.find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
     awaited
         .with_evidence("state", &node.state)
         .with_evidence("MAAS status", machine.map_or("", |machine| &machine.label))

@@ -11,6 +11,7 @@ pub(crate) mod profile_annotation;
 pub(crate) mod profile_values;
 pub(crate) mod profiles;
 pub(crate) mod release_record;
+pub(crate) mod replacement_record;
 pub(crate) mod role_bindings;
 pub(crate) mod rollout_record;
 pub(crate) mod schedules;

@@ -376,3 +376,32 @@ impl NodePoolSpec {
         options
     }
 }
+
+/// Names the settings that a pool has in Palette, and for which a document has no field.
+pub(crate) fn settings_without_field(pool: &NodePool) -> Vec<&'static str> {
+    let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
+    let has_network = pool
+        .network
+        .as_ref()
+        .is_some_and(|network| *network != Default::default());
+    let settings = [
+        (!pool.additional_tags.is_empty(), "resource tags"),
+        (has_network, "network"),
+        (
+            is_set(&pool.override_kubeadm_configuration),
+            "kubeadm overrides",
+        ),
+        (
+            is_set(&pool.cluster_api_configuration),
+            "Cluster API overrides",
+        ),
+        (
+            is_set(&pool.health_check_configuration),
+            "health check overrides",
+        ),
+    ];
+    settings
+        .into_iter()
+        .filter_map(|(is_set, name)| is_set.then_some(name))
+        .collect()
+}

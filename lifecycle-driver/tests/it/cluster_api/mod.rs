@@ -13,5 +13,6 @@ mod real_controllers;
 mod releases;
 mod repair;
 mod repave_approval;
+mod replace;
 mod rollouts;
 mod takeover;

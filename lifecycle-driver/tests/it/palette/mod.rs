@@ -33,6 +33,7 @@ mod releases;
 mod remaining_work;
 mod repair;
 mod repave_approval;
+mod replace;
 mod reported_behavior;
 mod resume_hints;
 mod rolling_restart;

@@ -173,3 +173,26 @@ fn update_order_field_rejects_duplicates_and_the_control_plane_pool() {
         assert_eq!(place.as_deref(), wrong);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn plan_of_a_renamed_pool_names_the_settings_that_it_loses() {
+    use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
+
+    let mut lab = ProfilesFixture::start().await;
+    lab.apply().await.unwrap();
+    lab.fields["workers"][0]["name"] = "general".into();
+    assert!(!lab.plan().await.contains("will lack"));
+
+    let update = palette_client::NodePoolUpdate::new()
+        .kubeadm_configuration("preKubeadmCommands: [\"true\"]\n");
+    lab.palette
+        .cluster("shop")
+        .update_node_pool("workers", &update)
+        .await
+        .unwrap();
+    let preview = lab.driver.preview(&lab.document()).await.unwrap();
+    assert_contains(
+        preview,
+        &["\"general\" will lack", "\"workers\": kubeadm overrides"],
+    );
+}

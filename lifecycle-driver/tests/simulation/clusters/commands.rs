@@ -8,8 +8,8 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{
-    ApplyOptions, ClusterPreview, Created, Driver, Operation, SavedPlan, UpdateOptions,
-    WatchOptions,
+    ApplyOptions, ClusterPreview, Created, Driver, Operation, ReplaceOptions, SavedPlan,
+    UpdateOptions, WatchOptions,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
@@ -369,6 +369,23 @@ impl Session {
                     )
                 })
                 .await
+            }
+            Command::Replace(replace) => {
+                let mut options = ReplaceOptions::new().approve_repave(true);
+                options.keep_out = replace.keep_out.then(|| "a fan is noisy".to_owned());
+                let mut nodes = driver.nodes(CLUSTER).await?;
+                nodes.retain(|it| !it.name.is_empty());
+                match replace.node.filter(|_| !nodes.is_empty()) {
+                    Some(index) => options.nodes.push(nodes[index % nodes.len()].name.clone()),
+                    None => options.pool = Some(cluster.workers[0].name.clone()),
+                }
+
+                if let Ok(plan) = driver.preview_replace(CLUSTER, &options).await {
+                    self.lab
+                        .checker()
+                        .record_replacement(self.process, &options, plan);
+                }
+                self.finish(|| driver.replace(CLUSTER, &options)).await
             }
             Command::Describe => {
                 for mut document in [

@@ -85,6 +85,37 @@ pub(crate) enum UserAction {
     Wait,
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct Replace {
+    /// One of the cluster's nodes. Without it, the command replaces the first worker pool.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) node: Option<usize>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) keep_out: bool,
+}
+
+impl Replace {
+    const ALL: [Self; 4] = [
+        Self {
+            node: None,
+            keep_out: false,
+        },
+        Self {
+            node: Some(0),
+            keep_out: false,
+        },
+        Self {
+            node: Some(1),
+            keep_out: false,
+        },
+        Self {
+            node: Some(2),
+            keep_out: true,
+        },
+    ];
+}
+
 /// The access of our users to MAAS.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -125,6 +156,7 @@ pub(crate) enum Command {
     Service,
     /// Repairs the unhealthy workers, or restarts one worker.
     Repair(Option<usize>),
+    Replace(Replace),
     /// Describes the cluster, and plans the result.
     Describe,
     /// Runs every command that only reads.
@@ -305,6 +337,7 @@ fn commands() -> Vec<Source<Command>> {
         one_of(4, &[Scale(1), Scale(2), Scale(3)]),
         one_of(4, &[Service]),
         one_of(3, &[Repair(None), Repair(Some(0)), Repair(Some(1))]),
+        one_of(3, &self::Replace::ALL.map(Replace)),
         one_of(3, &[Describe, Inspect]),
         one_of(1, &Remote::ALL.map(Elsewhere)),
         one_of(3, &[Delete, Delete, Abort, ForceDelete, Submit]),

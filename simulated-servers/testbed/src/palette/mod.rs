@@ -62,7 +62,9 @@ pub use self::clusters::schedule::next_run;
 use self::gateways::gateway;
 pub use self::gateways::gateway::GatewayState;
 use self::profiles::profile;
-pub use self::rules::{AnnotationUpdates, DiskSize, GatewayReads, GatewayResize, Rules};
+pub use self::rules::{
+    AnnotationUpdates, DiskSize, GatewayReads, GatewayResize, NodeDeletion, Rules,
+};
 #[doc(hidden)]
 pub use self::snapshot::Snapshot;
 use self::specification::{spec, swagger};

@@ -107,6 +107,24 @@ pub struct Rules {
     pub every_repave_needs_approval: bool,
     /// Report no status for a cluster's packs.
     pub omits_pack_status: bool,
+    /// Selects what happens to a request that deletes a node.
+    pub node_deletion: NodeDeletion,
+}
+
+/// Selects what happens to a request that deletes a node of a MAAS cluster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum NodeDeletion {
+    /// The node is drained, its machine is released, and the pool gets a successor.
+    #[default]
+    Replace,
+    /// The request fails with 405.
+    Refuse,
+    /// The request succeeds, and has no effect.
+    Ignore,
+    /// The node is no longer listed, but keeps running on its machine.
+    Hide,
 }
 
 /// Selects the scope in which a request may read gateways. The user also needs the permission in that scope.
@@ -235,6 +253,7 @@ impl Default for Rules {
             keeps_gateway_name: false,
             every_repave_needs_approval: false,
             omits_pack_status: false,
+            node_deletion: NodeDeletion::Replace,
         }
     }
 }

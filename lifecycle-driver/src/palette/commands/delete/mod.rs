@@ -538,7 +538,7 @@ impl ClusterDeletion<'_, '_> {
                 "not released",
                 describe_unreleased_machines(&self.watch.last),
             )
-            .caused_by(self.watch.rejected_key.as_ref())
+            .caused_by(self.watch.stall_cause.as_ref())
     }
 }
 

@@ -3,6 +3,8 @@
 use lifecycle_core::Code;
 use lifecycle_core::spec::change_rules::check_palette_control_plane_size;
 use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
+use palette_client::NodePool;
+use sdk_transport::{Suggestion, message};
 
 use crate::palette::plan::diff::{
     ChangeSet, ChangeStep, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
@@ -10,7 +12,7 @@ use crate::palette::plan::diff::{
 use crate::palette::store::cluster::{StoredCluster, build_warning};
 use crate::palette::store::node_pool_spec::{
     desired_autoscaling_bounds, pool_from_control_plane, pool_from_palette, pool_to_document,
-    pools_from_document, reset_fields_palette_ignores,
+    pools_from_document, reset_fields_palette_ignores, settings_without_field,
 };
 use crate::plan::diff::diff_fields;
 use crate::plan::pointer::unescape_pointer;
@@ -210,7 +212,30 @@ pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &m
             changes.settings.set(format!("pools/{pool}"), REMOVED);
             let change = Change::RemovedPool { pool, size };
             changes.add_in_place(UpdateRequest::RemovePool, change);
+            warn_of_lost_settings(comparison, current, changes);
         }
+    }
+}
+
+/// A pool that is removed while another is added may have been renamed, which keeps only what the document says.
+fn warn_of_lost_settings(
+    comparison: &FieldComparison<'_>,
+    removed: &NodePool,
+    changes: &mut ChangeSet,
+) {
+    let lost = settings_without_field(removed).join(", ");
+    let pools = comparison.document.workers.iter().enumerate();
+    let added = pools.filter(|(_, pool)| comparison.sources.stored.pool(&pool.name).is_none());
+    for (index, pool) in added.filter(|_| !lost.is_empty()) {
+        let message = format!(
+            "the new pool \"{}\" will lack these settings of the removed pool \"{}\": {lost}",
+            pool.name, removed.name
+        );
+        let hint = message![
+            "keep the pool's name, or add the new pool first and copy the settings with ",
+            Suggestion::ClusterCall("update_node_pool")
+        ];
+        changes.add_warning(&format!("/workers/{index}/name"), message, hint);
     }
 }
 

@@ -217,7 +217,8 @@ fn repair_error(desired: &DesiredState, hostname: &str, failure: &Failure) -> Er
     let hint = match (remedy, &desired.manager) {
         (Some(remedy), _) => message![format!("{remedy}, then repeat "), Retry],
         (None, Some(_)) => message![
-            "check the machine's console, or delete its Cluster API `Machine` to replace it"
+            "check the machine's console, or replace its node with ",
+            Suggestion::call_on("driver", "replace")
         ],
         (None, None) => message![
             "check the machine's console, or replace the machine with ",

@@ -242,6 +242,10 @@ impl<'a> MemberObserver<'a> {
         let cluster = &snapshot.cluster;
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
         let cluster_blocker = unsupported_reason.map(Blocker::Cluster);
+        let replace_blocker = cluster
+            .replacement_unsupported_reason
+            .clone()
+            .map(Blocker::Cluster);
 
         let incident = machine.incident.clone();
         let attempt = incident.attempt.as_ref();
@@ -286,9 +290,8 @@ impl<'a> MemberObserver<'a> {
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
             // MAAS makes a machine without a recorded OS Ready after a failed test.
             test_blocker: cluster_blocker
-                .clone()
                 .or_else(|| machine.osystem.is_empty().then_some(Blocker::UnknownSystem)),
-            replace_blocker: cluster_blocker,
+            replace_blocker,
             can_shut_down: supports_graceful_shutdown(machine)
                 || self.ctx.hooks.is_registered(Hook::ShutDown),
             is_cordoned_by_user: snapshot.is_cordoned_by_user(id),

@@ -5,4 +5,5 @@ mod guarantees;
 mod lifecycle;
 mod outcomes;
 mod repair;
+mod replace;
 mod zones;

@@ -150,6 +150,7 @@ impl Checker {
             self.check_remove_first(transition),
         ];
         let limits = limits.into_iter().flatten();
+        let limits = limits.chain(self.check_replacement(transition, &condemned));
         self.trace
             .record_all(limits.map(|it| it.unless(is_surprised, Exemption::ChangeBeforeRequest)));
         self.trace

@@ -10,6 +10,7 @@ mod limits;
 mod outcomes;
 mod power;
 mod profiles;
+mod replacements;
 pub(super) mod results;
 pub(super) mod run;
 mod settings;

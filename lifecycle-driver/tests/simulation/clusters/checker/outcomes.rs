@@ -43,6 +43,7 @@ impl Checker {
             Command::Apply(_)
                 | Command::ApplyGateway(_)
                 | Command::Scale(_)
+                | Command::Replace(_)
                 | Command::ResizeGateway(_)
                 | Command::UpgradeGateway
         );
@@ -116,13 +117,27 @@ impl Checker {
                 ),
             );
             verdicts.extend(self.check_planned_nodes_are_gone(run, plan, &cluster));
-            verdicts.push(Check::MatchesDocument.requires(is_settled(&cluster), || {
+            // A replacement answers only for the successors.
+            let is_successor = |node: &&NodeSummary| {
+                run.losses.named.values().any(|pool| *pool == node.pool)
+                    && run.first_nodes.iter().all(|it| it.uid != node.uid)
+            };
+            let is_ready = if run.is_replacement() {
+                let successors = cluster.nodes.iter().filter(is_successor);
+                successors.filter(|it| it.is_ready).count() >= run.losses.named.len()
+            } else {
+                is_settled(&cluster)
+            };
+            verdicts.push(Check::MatchesDocument.requires(is_ready, || {
                 format!("{outcome} before its nodes were ready")
             }));
         }
         if !matches!(
             run.command,
-            Command::Scale(_) | Command::ResizeGateway(_) | Command::UpgradeGateway
+            Command::Scale(_)
+                | Command::Replace(_)
+                | Command::ResizeGateway(_)
+                | Command::UpgradeGateway
         ) {
             verdicts.extend(self.check_matches(
                 run.subject(),

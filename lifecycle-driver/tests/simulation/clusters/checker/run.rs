@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_driver::{ClusterPreview, SavedPlan};
+use lifecycle_driver::{ClusterPreview, ReplaceOptions, SavedPlan};
 use serde_json::Value;
 use testbed::palette::NodeSummary;
 
@@ -54,6 +54,8 @@ pub(crate) struct Run {
     pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
+    /// The nodes that the user of `replace` has selected.
+    pub(crate) selection: Option<ReplaceOptions>,
     pub(crate) is_disturbed: bool,
     pub(crate) has_met_outage: bool,
     /// The document whose unfinished update had been approved when the command started.
@@ -94,6 +96,7 @@ impl Run {
             has_created: false,
             saved_plan,
             plan: None,
+            selection: None,
             is_disturbed: false,
             has_met_outage: false,
             stored_approval: None,
@@ -168,7 +171,7 @@ impl Run {
                 apply.approve || self.saved_plan.is_some()
             }
             // Replacing the nodes is all that this command is for.
-            Command::UpgradeGateway => true,
+            Command::UpgradeGateway | Command::Replace(_) => true,
             _ => false,
         }
     }

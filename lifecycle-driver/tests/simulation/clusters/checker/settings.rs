@@ -31,6 +31,7 @@ impl Run {
             (_, ["annotations", key]) => key.starts_with("palette-maas/"),
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
+            (Command::Replace(_), ["labels", key]) => key.starts_with("palette-maas-replacing-"),
             (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
                 true
             }
@@ -170,10 +171,9 @@ impl Checker {
 
     pub(super) fn check_region(&mut self, write: &Write, before: Option<RegionState>) {
         if let Some((before, after)) = before.zip(self.read_region(write)) {
-            let unnamed = before
-                .differences(&after)
-                .into_iter()
-                .find(|it| !is_named(write, it, None));
+            let unnamed = before.differences(&after).into_iter().find(|it| {
+                !is_named(write, it, None) && !self.runs[&write.process].names_exclusion(write, it)
+            });
             self.trace.record(
                 Check::NamedChanges
                     .forbids(unnamed.map(|it| format!("{}: {it}", self.describe(write)))),

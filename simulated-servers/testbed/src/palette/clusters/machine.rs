@@ -7,12 +7,15 @@ use crate::palette::api::call::Call;
 use crate::palette::api::reply::{ApiError, HandlerResult, Reply};
 use crate::palette::controllers::node::{DRAIN_MS, Node};
 use crate::palette::objects::object::task_state_name;
+use crate::palette::rules::NodeDeletion;
 use crate::palette::state::{State, format_time};
 
 impl Node {
     /// Returns the `instanceState` that Palette reports for the node's machine.
     pub(crate) fn instance_state(&self) -> &'static str {
-        if self.drain_started_ms.is_some() {
+        if self.drain_started_ms.is_some()
+            || self.revision.as_deref() == Some(Self::REPLACE_REVISION)
+        {
             return "Deleting";
         }
         match self.machine_status.as_str() {
@@ -102,7 +105,8 @@ fn nodes_in_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Api
     }
     let is_of_pool =
         |node: &&Node| node.cluster == cluster.uid && node.pool == pool && node.gone_ms.is_none();
-    Ok(state.nodes.iter().filter(is_of_pool).collect())
+    let nodes = state.nodes.iter().filter(is_of_pool);
+    Ok(nodes.filter(|node| !node.is_unlisted).collect())
 }
 
 /// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
@@ -195,12 +199,41 @@ pub(crate) fn set_maintenance_mode(state: &mut State, call: &Call) -> HandlerRes
     Ok(Reply::no_content())
 }
 
+/// Cluster API removes a deleted Machine's etcd member only while the other members are a majority.
+fn can_leave(state: &State, node: &Node) -> bool {
+    let nodes = state.nodes.iter();
+    let members = nodes.filter(|other| {
+        other.cluster == node.cluster && other.is_control_plane && other.gone_ms.is_none()
+    });
+    let voters = members
+        .clone()
+        .filter(|other| other.uid != node.uid && other.is_ready());
+    !node.is_control_plane || voters.count() > members.count() / 2
+}
+
 /// `DELETE /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`: replaces the node.
 pub(crate) fn replace_node(state: &mut State, call: &Call) -> HandlerResult {
     let at = node_index(state, call)?;
-    let planner = state.planner;
+    let is_in_maas = state.cluster(&state.nodes[at].cluster)?.cloud_type() == "maas";
+    match state.rules.node_deletion {
+        NodeDeletion::Refuse if is_in_maas => {
+            return Err(ApiError::new(
+                405,
+                "MethodNotAllowed",
+                "Machines of this cloud type cannot be deleted",
+            ));
+        }
+        NodeDeletion::Ignore if is_in_maas => return Ok(Reply::no_content()),
+        NodeDeletion::Hide if is_in_maas => {
+            state.nodes[at].is_unlisted = true;
+            return Ok(Reply::no_content());
+        }
+        _ => {}
+    }
+
+    let leaves_at_once = state.planner == Planner::ClusterApi && can_leave(state, &state.nodes[at]);
     let node = &mut state.nodes[at];
-    if planner == Planner::ClusterApi && !node.is_control_plane {
+    if leaves_at_once {
         node.is_cordoned = true;
         node.drain_started_ms.get_or_insert(state.now_ms);
     } else {

@@ -61,6 +61,8 @@ pub(crate) struct Node {
     /// Whether the node entered or left maintenance mode, and when.
     pub(crate) maintenance: Option<(bool, i64)>,
     pub(crate) is_attached: bool,
+    /// Whether Palette has deleted only its record of the node.
+    pub(crate) is_unlisted: bool,
     pub(crate) drain_started_ms: Option<i64>,
     pub(crate) member: Option<EtcdMembership>,
     /// The last observed MAAS status name, and when it changed.

@@ -1,0 +1,114 @@
+//! What a replacement needs from Palette or Cluster API.
+
+use std::collections::BTreeMap;
+
+use async_trait::async_trait;
+use lifecycle_core::{ClusterSpec, Policy};
+use sdk_transport::{Clock, Error};
+
+use super::record::Record;
+use crate::gate::{Effect, Permit, Protections};
+use crate::maas_access::MaasAccess;
+use crate::plan::safety_limits::OperationLimits;
+use crate::reconcile::{Awaited, Reporter};
+use crate::{Endpoints, ObservedNode, Problem, Status, WatchOptions};
+
+/// The health of a control-plane node as a member of etcd.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Health {
+    Healthy,
+    Dead,
+    Unknown,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PoolFacts {
+    pub(crate) is_control_plane: bool,
+    /// Equal to `max_size` unless the pool is autoscaled.
+    pub(crate) min_size: u32,
+    pub(crate) max_size: u32,
+}
+
+/// One complete observation of a cluster.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ClusterFacts {
+    pub(crate) uid: String,
+    pub(crate) status: Status,
+    pub(crate) pools: BTreeMap<String, PoolFacts>,
+    /// The health of each control-plane node, by UID. A missing entry is unknown.
+    pub(crate) members: BTreeMap<String, Health>,
+    /// The record of an unfinished run of the same request.
+    pub(crate) record: Option<Record>,
+    /// Why the back end would add no successor, such as a paused cluster.
+    pub(crate) blocker: Option<Problem>,
+    /// Why the back end would not remove a node, by UID.
+    pub(crate) held_nodes: BTreeMap<String, String>,
+    /// Whether an update is replacing nodes.
+    pub(crate) is_rolling_out: bool,
+}
+
+impl ClusterFacts {
+    pub(super) fn is_control_plane(&self, node: &ObservedNode) -> bool {
+        self.pools
+            .get(&node.pool)
+            .is_some_and(|pool| pool.is_control_plane)
+    }
+
+    pub(super) fn health_of(&self, node: &ObservedNode) -> Health {
+        self.members
+            .get(&node.uid)
+            .copied()
+            .unwrap_or(Health::Unknown)
+    }
+
+    /// Whether the cluster loses nothing with this node.
+    pub(super) fn is_dead(&self, node: &ObservedNode) -> bool {
+        if self.is_control_plane(node) {
+            self.health_of(node) == Health::Dead
+        } else {
+            !node.ready
+        }
+    }
+}
+
+/// The settings of the driver, and where it works.
+pub(crate) struct Environment {
+    pub(crate) cluster: String,
+    pub(crate) project: Option<String>,
+    pub(crate) endpoints: Endpoints,
+    pub(crate) maas: MaasAccess,
+    pub(crate) clock: Clock,
+    pub(crate) policy: Policy,
+    pub(crate) watch: WatchOptions,
+    pub(crate) limits: OperationLimits,
+}
+
+/// One cluster of a back end. `key` identifies a request, as in [`Record`].
+#[async_trait]
+pub(crate) trait ClusterNodes: Send + Sync {
+    /// Reads everything that a decision needs. Reports the changes since the last read, if there is a reporter.
+    async fn observe(
+        &mut self,
+        key: &str,
+        report: Option<&Reporter>,
+    ) -> Result<ClusterFacts, Error>;
+
+    /// Reads only the status, and reports its changes. Fails if the cluster has been deleted.
+    async fn poll(&mut self, report: &Reporter) -> Result<Status, Error>;
+
+    /// Returns the pools with their machine constraints.
+    async fn read_spec(&self) -> Result<ClusterSpec, Error>;
+
+    async fn read_protections(&self, effect: &Effect) -> Result<Protections, Error>;
+
+    /// Stores the record on the cluster. `None` removes it.
+    async fn store_record(&self, key: &str, record: Option<Record>) -> Result<(), Error>;
+
+    /// Asks for the deletion of a node. Succeeds if the node is gone.
+    async fn delete_node(&self, node: &ObservedNode, permit: Permit) -> Result<(), Error>;
+
+    /// Returns what keeps a pool of the last status from having `size` ready nodes, if the back end does not report that itself.
+    fn find_awaited(&self, pool: &str, size: u32) -> Option<Awaited>;
+
+    fn timeout_error(&self, awaited: Option<&Awaited>) -> Error;
+}
