@@ -12,7 +12,7 @@ import { invalidInput } from './error.js';
 import type {
   AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayDocument as GatewayFields, GatewayQuestion,
   GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, MachineSet, ObservedNode,
-  Preflight, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
+  Preflight, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, World,
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 import { explainGuessedMethods } from './guessed-methods.js';
@@ -58,6 +58,9 @@ export type ListedCluster = Cluster | ClusterSummary;
 
 /** Options for {@link Driver.upgradeGateway}. */
 export type GatewayUpgradeOptions = Pick<UpdateOptions, 'ignoreBlockers' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+
+/** Options for {@link Driver.scale}. You can omit `pool` if the cluster has only one worker pool. */
+export type ScaleOptions = { pool?: string } & Pick<UpdateOptions, 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
 
 /** The nodes that {@link Driver.replace} replaces. Set either `nodes` or `pool`. */
 export interface ReplaceSelection {
@@ -525,6 +528,44 @@ export class Driver {
     const [own, limits] = splitLimits(what, options);
     const { service, hooks } = clusterServiceOf(own);
     return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], limits);
+  }
+
+  /**
+   * Sets the size of a Palette cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
+   *
+   * Also edit the cluster's document, or the next {@link Driver.apply} restores the old size.
+   */
+  scale(cluster: string | ClusterInput | ListedCluster, size: number, options?: ScaleOptions): Operation<AppliedCluster> {
+    return new Operation(this.#native, 'scale', 'AppliedCluster', () => {
+      const { pool, ...limits } = optionsOf(options);
+      return { given: [targetOf(cluster), pool ?? null, size], options: limits, known: [...APPLY_LIMITS, 'pool'] };
+    });
+  }
+
+  /** Returns the plan for {@link Driver.scale}, without changing anything. */
+  async previewScale(cluster: string | ClusterInput | ListedCluster, size: number, options?: { pool?: string } & OperationOptions): Promise<ClusterPreview> {
+    const { pool, ...others } = optionsOf(options);
+    return this.#ask('preview_scale', 'ClusterPreview', [targetOf(cluster), pool ?? null, size], others);
+  }
+
+  /** Grows a gateway to three nodes, and waits until they are ready. A gateway cannot shrink again. */
+  resizeGateway(gateway: string | GatewayFields | Gateway, size: number, options?: OperationLimits): Operation<AppliedCluster> {
+    return new Operation(this.#native, 'resize_gateway', 'AppliedCluster', () => ({ given: [targetOf(gateway), size], options, known: LIMITS }));
+  }
+
+  /** Returns the plan for {@link Driver.resizeGateway}, without changing anything. */
+  async previewResizeGateway(gateway: string | GatewayFields | Gateway, size: number, options?: OperationOptions): Promise<ClusterPreview> {
+    return this.#ask('preview_resize_gateway', 'ClusterPreview', [targetOf(gateway), size], options);
+  }
+
+  /** Returns the current state of a gateway, with its nodes and machines. */
+  async gatewayStatus(gateway: string | GatewayFields | Gateway, options?: OperationOptions): Promise<Status> {
+    return this.#ask('gateway_status', 'Status', targetOf(gateway), options);
+  }
+
+  /** Reads a Palette cluster's state as a `World`, the input of the lifecycle engine. A document may describe a new cluster. */
+  async observe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions): Promise<World> {
+    return this.#ask('observe', 'World', targetOf(cluster), options);
   }
 
   /**

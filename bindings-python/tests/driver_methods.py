@@ -16,7 +16,7 @@ DOCUMENTS = TABLE["documents"]
 FURTHER_ARGUMENTS = {
     "force_delete": {"reason": "a test"},
     "install_gateway": {"manifest": "manifest.yaml"},
-    "scale": {"size": 1},
+    **{method: {"size": 1} for method in ("scale", "preview_scale", "resize_gateway", "preview_resize_gateway")},
     **{method: {"pool": "workers"} for method in ("replace", "preview_replace")},
     **{method: {"machine": "node01"} for method in ("remove", "readmit")},
     **{method: {"machines": "node01"} for method in ("adopt", "preview_adopt", "disown", "preview_disown")},

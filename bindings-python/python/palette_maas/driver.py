@@ -676,6 +676,31 @@ class _Driver(Patchable):
         return self._begin("repair", [_target(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
 
     @checked
+    def scale(
+        self,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
+        size: int,
+        pool: str | None = None,
+        *,
+        plan: Agreed = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+    ) -> Operation[AppliedCluster]:
+        """Sets the size of a Palette cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
+
+        `pool` is optional if the cluster has only one worker pool. Also edit the cluster's document, or the next
+        `apply()` restores the old size. See `apply()` for `plan`, `max_lost` and `timeout`.
+        """
+        return self._begin("scale", [_target(cluster), pool, size], AppliedCluster, _limits(timeout, plan, ANY, max_lost))
+
+    @checked
+    def resize_gateway(
+        self, gateway: str | Gateway | palette.Gateway, size: int, *, plan: Agreed = ANY, timeout: float | timedelta | None = None
+    ) -> Operation[AppliedCluster]:
+        """Grows a gateway to three nodes, and waits until they are ready. A gateway cannot shrink again."""
+        return self._begin("resize_gateway", [_target(gateway), size], AppliedCluster, _limits(timeout, plan))
+
+    @checked
     def replace(
         self,
         cluster: str | Document | palette.Cluster | palette.ClusterSummary,
@@ -917,6 +942,20 @@ class Driver(_Driver):
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, self._native.ask("preview_update", _written(document), timeout))
 
+    def preview_scale(
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
+    ) -> ClusterPreview:
+        """Returns the plan for `scale()`, without changing anything."""
+        return given(ClusterPreview, self._native.ask("preview_scale", [_target(cluster), pool, size], timeout))
+
+    def preview_resize_gateway(self, gateway: str | Gateway | palette.Gateway, size: int, *, timeout: float | timedelta | None = None) -> ClusterPreview:
+        """Returns the plan for `resize_gateway()`, without changing anything."""
+        return given(ClusterPreview, self._native.ask("preview_resize_gateway", [_target(gateway), size], timeout))
+
+    def gateway_status(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> Status:
+        """Returns the current state of a gateway, with its nodes and machines."""
+        return given(Status, self._native.ask("gateway_status", _target(gateway), timeout))
+
     def preview_replace(
         self,
         cluster: str | Document | palette.Cluster | palette.ClusterSummary,
@@ -1144,6 +1183,20 @@ class AsyncDriver(_Driver):
     async def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, await self._native.ask("preview_update", _written(document), timeout))
+
+    async def preview_scale(
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
+    ) -> ClusterPreview:
+        """Returns the plan for `scale()`, without changing anything."""
+        return given(ClusterPreview, await self._native.ask("preview_scale", [_target(cluster), pool, size], timeout))
+
+    async def preview_resize_gateway(self, gateway: str | Gateway | palette.Gateway, size: int, *, timeout: float | timedelta | None = None) -> ClusterPreview:
+        """Returns the plan for `resize_gateway()`, without changing anything."""
+        return given(ClusterPreview, await self._native.ask("preview_resize_gateway", [_target(gateway), size], timeout))
+
+    async def gateway_status(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> Status:
+        """Returns the current state of a gateway, with its nodes and machines."""
+        return given(Status, await self._native.ask("gateway_status", _target(gateway), timeout))
 
     async def preview_replace(
         self,

@@ -52,7 +52,8 @@ impl AnyDriver {
     /// Starts the operation called `name` with JSON arguments.
     ///
     /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
-    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`
+    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`,
+    /// `scale` (name, pool, size), `resize_gateway` (name, size)
     /// and `install_gateway` (document, manifest path). Both cluster drivers have `replace` (name, options).
     /// Machine pools also have `watch` (document or path).
     ///
@@ -90,6 +91,9 @@ impl AnyDriver {
     /// | Palette, Cluster API | `preview_replace` | name, options |
     /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
+    /// | Palette | `preview_scale` | name, pool or `null`, size |
+    /// | Palette | `preview_resize_gateway` | name, size |
+    /// | Palette | `gateway_status` | name |
     /// | Palette | `read_back` | list of resources |
     /// | Palette | `preview_delete_gateway`, `preview_upgrade_gateway`, `describe_with_patches`, `describe_profile` | name |
     /// | Palette | `gateway_question` | answers so far |

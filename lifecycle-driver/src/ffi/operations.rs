@@ -29,6 +29,8 @@ enum OperationRequest {
     // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
+    Scale(Target, Option<String>, u32),
+    ResizeGateway(Target, u32),
     DeleteGateway(Target),
     UpgradeGateway(Target, ApplyOptions),
     DeleteProfile(Target),
@@ -207,6 +209,20 @@ fn dispatch(
         OperationRequest::Replace(target, options) => {
             let Resolved { name, driver } = target.resolve(driver)?;
             driver.replace(&name, &options)?.into_json()
+        }
+        OperationRequest::Scale(target, pool, size) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            driver
+                .palette(call_name)?
+                .scale(&name, pool.as_deref(), size)
+                .into_json()
+        }
+        OperationRequest::ResizeGateway(target, size) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            driver
+                .palette(call_name)?
+                .resize_gateway(&name, size)
+                .into_json()
         }
         OperationRequest::Create(source) => {
             let cluster = source.parse_cluster()?;

@@ -38,6 +38,9 @@ enum Query {
     PreflightGateway(DocumentArg),
     PreviewDeleteGateway(Target),
     PreviewUpgradeGateway(Target),
+    PreviewScale(Target, Option<String>, u32),
+    PreviewResizeGateway(Target, u32),
+    GatewayStatus(Target),
     GatewayQuestion(GatewayAnswers),
     VendorInstallers(DocumentArg),
     // Machine pools, or the workers of a cluster.
@@ -73,8 +76,9 @@ pub fn only_reads(name: &str) -> bool {
         "read",
         "status",
     ];
-    const OTHERS: [&str; 4] = [
+    const OTHERS: [&str; 5] = [
         "gateway_question",
+        "gateway_status",
         "kubeconfig",
         "machine_holders",
         "vendor_installers",
@@ -164,6 +168,28 @@ pub(super) async fn run_query(
                     .preview_upgrade_gateway(&name)
                     .await?,
             )
+        }
+        Query::PreviewScale(target, pool, size) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            to_json(
+                &driver
+                    .palette(&call_name)?
+                    .preview_scale(&name, pool.as_deref(), size)
+                    .await?,
+            )
+        }
+        Query::PreviewResizeGateway(target, size) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            to_json(
+                &driver
+                    .palette(&call_name)?
+                    .preview_resize_gateway(&name, size)
+                    .await?,
+            )
+        }
+        Query::GatewayStatus(target) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            to_json(&driver.palette(&call_name)?.gateway_status(&name).await?)
         }
         Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
         Query::VendorInstallers(source) => {

@@ -562,7 +562,9 @@ impl Driver {
     }
 
     /// Returns the plan for [`Driver::resize_gateway`], without changing anything.
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn preview_resize_gateway<'a>(
         &'a self,
         name: &'a str,
@@ -575,7 +577,9 @@ impl Driver {
     }
 
     /// Sets the size of a gateway, and waits until its nodes are ready. Changes nothing else.
-    #[doc(hidden)]
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers; a gateway cannot shrink.
     pub fn resize_gateway(&self, name: &str, size: u32) -> Operation<AppliedCluster> {
         start_gateway_resize(&self.context, name, size)
     }

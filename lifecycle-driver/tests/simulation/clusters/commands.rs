@@ -246,6 +246,23 @@ impl Session {
         Ok(plan)
     }
 
+    async fn replace(&self, options: ReplaceOptions) -> Result<(), Error> {
+        let unfinished = || self.lab.unfinished_exclusions.lock().unwrap();
+        if options.keep_out.is_some() && self.command != Command::ResumeReplacement {
+            unfinished().push(options.clone());
+        }
+        if let Ok(plan) = self.driver.preview_replace(CLUSTER, &options).await {
+            self.lab
+                .checker()
+                .record_replacement(self.process, &options, plan);
+        }
+
+        let driver = &self.driver;
+        self.finish(|| driver.replace(CLUSTER, &options)).await?;
+        unfinished().retain(|it| *it != options);
+        Ok(())
+    }
+
     async fn run_forgery(&self) -> Option<Result<(), Error>> {
         let forgery = self.lab.forgery.lock().unwrap().clone();
         let forgery = forgery.filter(|it| it.command == self.command)?;
@@ -380,12 +397,14 @@ impl Session {
                     None => options.pool = Some(cluster.workers[0].name.clone()),
                 }
 
-                if let Ok(plan) = driver.preview_replace(CLUSTER, &options).await {
-                    self.lab
-                        .checker()
-                        .record_replacement(self.process, &options, plan);
+                self.replace(options).await
+            }
+            Command::ResumeReplacement => {
+                let options = self.lab.unfinished_exclusions.lock().unwrap().pop();
+                match options {
+                    Some(options) => self.replace(options).await,
+                    None => Ok(()),
                 }
-                self.finish(|| driver.replace(CLUSTER, &options)).await
             }
             Command::Describe => {
                 for mut document in [

@@ -29,6 +29,19 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     // In this time, injected failures end and Palette finishes what it has started.
     tokio::time::sleep(Duration::from_secs(2 * TROUBLE_SECONDS)).await;
 
+    // Only the same command finishes a machine that it was keeping out.
+    let is_kept_out = |pool: &str| pool.starts_with("palette-maas-replacing_");
+    while !lab.unfinished_exclusions.lock().unwrap().is_empty()
+        && lab
+            .testbed
+            .region()
+            .machines()
+            .iter()
+            .any(|it| is_kept_out(&it.pool))
+    {
+        users.run(Command::ResumeReplacement).await;
+    }
+
     lab.checker().release_force_deleted_machines();
     tokio::time::sleep(Duration::from_secs(TROUBLE_SECONDS)).await;
     let gateway = Subject::Gateway.name();

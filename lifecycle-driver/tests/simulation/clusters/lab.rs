@@ -44,6 +44,8 @@ pub(super) struct Lab {
     pub(super) profile: Mutex<Value>,
     pub(super) other_region: OtherRegion,
     pub(super) forgery: Mutex<Option<Forgery<Command>>>,
+    /// The requests of `replace` that were to keep a machine out, and have not succeeded.
+    pub(super) unfinished_exclusions: Mutex<Vec<lifecycle_driver::ReplaceOptions>>,
     /// The system ID of the machine that the current step prefers.
     pub(super) aim: Mutex<Option<String>>,
     documents: Mutex<BTreeMap<Subject, Value>>,
@@ -84,6 +86,7 @@ impl Lab {
             other_region: OtherRegion::default(),
             bootstrap: Mutex::default(),
             forgery: Mutex::default(),
+            unfinished_exclusions: Mutex::default(),
             aim: Mutex::default(),
             documents: Mutex::new(documents.into()),
             checker: Mutex::new(Checker::new(

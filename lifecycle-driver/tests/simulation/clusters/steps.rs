@@ -157,6 +157,8 @@ pub(crate) enum Command {
     /// Repairs the unhealthy workers, or restarts one worker.
     Repair(Option<usize>),
     Replace(Replace),
+    /// Repeats the last unfinished `replace` that keeps a machine out.
+    ResumeReplacement,
     /// Describes the cluster, and plans the result.
     Describe,
     /// Runs every command that only reads.

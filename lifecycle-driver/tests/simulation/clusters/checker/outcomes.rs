@@ -44,6 +44,7 @@ impl Checker {
                 | Command::ApplyGateway(_)
                 | Command::Scale(_)
                 | Command::Replace(_)
+                | Command::ResumeReplacement
                 | Command::ResizeGateway(_)
                 | Command::UpgradeGateway
         );
@@ -136,6 +137,7 @@ impl Checker {
             run.command,
             Command::Scale(_)
                 | Command::Replace(_)
+                | Command::ResumeReplacement
                 | Command::ResizeGateway(_)
                 | Command::UpgradeGateway
         ) {

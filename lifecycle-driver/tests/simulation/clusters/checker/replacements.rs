@@ -10,27 +10,27 @@ use crate::clusters::steps::Command;
 use crate::differences::Difference;
 use crate::requests::{Kind, Write};
 
-const TEMPORARY_POOL: &str = "palette-maas-replacing_";
-
 impl Run {
     pub(super) const fn is_replacement(&self) -> bool {
-        matches!(self.command, Command::Replace(_))
+        matches!(
+            self.command,
+            Command::Replace(_) | Command::ResumeReplacement
+        )
     }
 
     /// Whether a change in MAAS is a step of keeping a machine out.
     pub(super) fn names_exclusion(&self, write: &Write, change: &Difference) -> bool {
-        let is_temporary = |text: &serde_json::Value| {
-            text.as_str()
-                .is_some_and(|it| it.starts_with(TEMPORARY_POOL))
-        };
+        let edits_resource_pool = write.target.contains("/resourcepool");
         self.is_replacement()
             && match change.segments()[..] {
+                // A machine shows the description of its resource pool.
+                ["machines", id, "pool", "description"] if edits_resource_pool => {
+                    change.after.to_string().contains(id)
+                }
                 ["machines", id, "pool", ..] => {
                     write.kind == Kind::UpdateMachine && write.system_id.as_deref() == Some(id)
                 }
-                ["resourcepools", ..] => {
-                    write.target.contains("resourcepool") || is_temporary(&change.after)
-                }
+                ["resourcepools", ..] => edits_resource_pool,
                 _ => false,
             }
     }

@@ -171,7 +171,7 @@ impl Run {
                 apply.approve || self.saved_plan.is_some()
             }
             // Replacing the nodes is all that this command is for.
-            Command::UpgradeGateway | Command::Replace(_) => true,
+            Command::UpgradeGateway | Command::Replace(_) | Command::ResumeReplacement => true,
             _ => false,
         }
     }

@@ -31,7 +31,9 @@ impl Run {
             (_, ["annotations", key]) => key.starts_with("palette-maas/"),
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
-            (Command::Replace(_), ["labels", key]) => key.starts_with("palette-maas-replacing-"),
+            (Command::Replace(_) | Command::ResumeReplacement, ["labels", key]) => {
+                key.starts_with("palette-maas-replacing-")
+            }
             (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
                 true
             }

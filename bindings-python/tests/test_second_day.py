@@ -1,0 +1,50 @@
+"""The driver's operations on a running cluster or gateway that need no document."""
+
+from pathlib import Path
+
+import pytest
+
+from palette_maas import errors, testbed
+from palette_maas.driver import ClusterDocument, Driver
+
+EXAMPLES = Path(__file__).parents[2] / "examples"
+
+
+@pytest.fixture
+def driver():
+    with testbed.start(virtual_time=True, healthy=True) as bed, testbed.environment(bed):
+        driver = Driver.from_env(maas_api_key=bed.maas_api_key, interval=120)
+        driver.apply(ClusterDocument.read(EXAMPLES / "cluster.yaml")).result()
+        yield driver
+
+
+def workers(driver):
+    return [node.name for node in driver.nodes("edge-lab") if node.pool == "workers"]
+
+
+def test_replace_needs_approval_and_keeps_the_machine_out(driver):
+    faulty = workers(driver)[0]
+    with pytest.raises(errors.RefusedError, match="APPROVAL_NEEDED"):
+        driver.replace("edge-lab", nodes=[faulty]).result()
+    with pytest.raises(errors.InvalidInputError, match="a list of names"):
+        driver.replace("edge-lab", nodes=faulty)
+
+    result = driver.replace("edge-lab", nodes=[faulty], keep_out="failed DIMM", approve_repave=True).result()
+    assert result.replaced == result.kept_out == [faulty]
+    assert "marked Broken" in str(result)
+    assert faulty not in workers(driver)
+
+
+def test_scale_passes_the_gate(driver):
+    with pytest.raises(errors.RefusedError, match="TOO_MANY_LOST"):
+        driver.scale("edge-lab", 1, max_lost=0).result()
+    driver.scale("edge-lab", 3, "workers", plan=driver.preview_scale("edge-lab", 3)).result()
+    assert len(workers(driver)) == 3
+
+
+def test_gateway_is_read_and_resized_by_name():
+    with testbed.start(virtual_time=True, healthy=True, machines=60) as bed, testbed.environment(bed):
+        driver = Driver.from_env(interval=120)
+        assert len(driver.gateway_status("maas-gateway").nodes) == 1
+        driver.resize_gateway("maas-gateway", 3, plan=driver.preview_resize_gateway("maas-gateway", 3)).result()
+        assert len(driver.gateway_status("maas-gateway").nodes) == 3
