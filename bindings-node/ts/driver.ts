@@ -81,8 +81,8 @@ export type ReplaceOptions = ReplaceSelection & Pick<UpdateOptions, 'approveRepa
 const SELECTION = ['nodes', 'pool', 'keepOut'];
 
 /** Separates the selection of a replacement from the other options. */
-function splitSelection<T extends ReplaceSelection>(options: T): [object, Omit<T, keyof ReplaceSelection>] {
-  const given = optionsOf(options);
+function splitSelection<T extends ReplaceSelection>(what: T, options?: OperationOptions): [object, Omit<T, keyof ReplaceSelection>] {
+  const given = { ...optionsOf(what), ...optionsOf(options) };
   decided(given, 'keepOut');
   const { nodes, pool, keepOut, ...others } = given;
   return [{ nodes, pool, keep_out: keepOut }, others];
@@ -574,17 +574,17 @@ export class Driver {
    * A pool has one node fewer until a successor is ready. A control-plane node goes only if etcd keeps its quorum. The
    * call needs `approveRepave`, or the result of {@link Driver.previewReplace} as `plan`.
    */
-  replace(cluster: string | ClusterInput | ListedCluster, options: ReplaceOptions): Operation<ReplacedNodes> {
+  replace(cluster: string | ClusterInput | ListedCluster, what: ReplaceOptions, options?: OperationOptions): Operation<ReplacedNodes> {
     return new Operation(this.#native, 'replace', 'ReplacedNodes', () => {
-      const [selection, { approveRepave = false, ...limits }] = splitSelection(options);
+      const [selection, { approveRepave = false, ...limits }] = splitSelection(what, options);
       const given = [targetOf(cluster), { ...selection, approve_repave: approveRepave }];
       return { given, options: limits, known: [...APPLY_LIMITS, ...SELECTION, 'approveRepave'] };
     });
   }
 
   /** Returns the plan for {@link Driver.replace}, without changing anything. To approve the result, pass it as `plan`. */
-  async previewReplace(cluster: string | ClusterInput | ListedCluster, options: ReplaceSelection & OperationOptions): Promise<ClusterPreview> {
-    const [selection, others] = splitSelection(options);
+  async previewReplace(cluster: string | ClusterInput | ListedCluster, what: ReplaceSelection & OperationOptions, options?: OperationOptions): Promise<ClusterPreview> {
+    const [selection, others] = splitSelection(what, options);
     return this.#ask('preview_replace', 'ClusterPreview', [targetOf(cluster), selection], others);
   }
 

@@ -13,7 +13,6 @@ ROOT = Path(__file__).parents[2]
 # The operations that only some languages have, and why.
 DIFFERENCES = {
     "Driver": [
-        ("rust python", "observe", "returns the input of the engine's low-level calls"),
         ("python node", "guide_gateway", "former name of `gateway_wizard`; Rust has it in former_names.rs"),
         ("rust", "start ask gateway_question", "entry points of the bindings"),
         ("rust", "preview_gateway apply_gateway", "`preview` and `apply` with separate positions"),
@@ -22,7 +21,7 @@ DIFFERENCES = {
         ("rust", "workers", "the other languages pass hooks to `service` and `repair`"),
         (
             "rust",
-            "submit scale preview_scale preview_abort resize_gateway preview_resize_gateway follow follow_gateway gateway_status describe_for_cluster_api profile_options place_of describe_plan has_nodes_in_region",
+            "submit preview_abort follow follow_gateway describe_for_cluster_api profile_options place_of describe_plan has_nodes_in_region",
             "building blocks of CLI commands",
         ),
     ],

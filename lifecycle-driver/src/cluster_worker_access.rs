@@ -86,15 +86,15 @@ impl ManagedWorkers {
     }
 
     /// Returns the warnings about the nodes that a repair does not examine.
-    pub(crate) fn unmanaged_node_warnings(&self) -> impl Iterator<Item = Problem> {
-        let unhealthy = self.unhealthy_control_plane.iter().map(|node| {
+    pub(crate) fn unmanaged_node_warnings(&self, cluster: &str) -> impl Iterator<Item = Problem> {
+        let unhealthy = self.unhealthy_control_plane.iter().map(move |node| {
             let message = format!(
                 "control-plane node {} is {}, but only workers are repaired",
                 node.name, node.state
             );
             let hint = message![
                 "power the node's machine on if it is off, or replace the node with ",
-                Suggestion::call_on("driver", "replace")
+                suggest_replacement(cluster, &node.name)
             ];
             Problem::warning(NODE_NOT_READY, message)
                 .hint(hint)
@@ -136,6 +136,12 @@ pub(crate) struct ManagedWorker {
     pub(crate) skip_reason: Option<String>,
     /// The rules for draining its node, sorted by name.
     pub(crate) drain_rules: Vec<DrainRule>,
+}
+
+pub(crate) fn suggest_replacement(cluster: &str, node: &str) -> Suggestion {
+    Suggestion::call_on("driver", "replace")
+        .for_object(cluster)
+        .for_object(node)
 }
 
 /// Whether a node has been in service, is not being removed, and is not ready.

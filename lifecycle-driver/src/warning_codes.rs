@@ -1,5 +1,6 @@
 //! The codes of the warnings that the drivers give about clusters, gateways, sets and annotations. The engine has its own.
 
+pub(crate) const ALREADY_REPLACED: &str = "W_ALREADY_REPLACED";
 pub(crate) const ANNOTATION_AT_RISK: &str = "W_ANNOTATION_AT_RISK";
 pub(crate) const AWAITS_RELEASE: &str = "W_AWAITS_RELEASE";
 pub(crate) const CONCURRENT_CHANGE: &str = "W_CONCURRENT_CHANGE";
@@ -14,7 +15,8 @@ pub(crate) const UNPUBLISHED_CHANGES: &str = "W_UNPUBLISHED_CHANGES";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 10] = [
+pub const WARNING_CODES: [&str; 11] = [
+    ALREADY_REPLACED,
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,
     CONCURRENT_CHANGE,

@@ -9,6 +9,7 @@ use lifecycle_driver::any::{AnyDriver, AnyPreview};
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
@@ -18,7 +19,7 @@ use crate::output::{Attempt, prompt_for_plan_approval};
 
 #[derive(Args, Debug)]
 pub(crate) struct ReplaceArguments {
-    /// Name of the cluster
+    /// Name or document of the cluster
     #[arg(value_name = "CLUSTER", value_parser = NonEmptyStringValueParser::new())]
     name: String,
     /// Nodes to replace, by hostname or system ID
@@ -51,7 +52,8 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ReplaceArguments,
 ) -> Result<(), ExitReason> {
-    let (name, backend) = (&arguments.name, &arguments.backend);
+    let (name, document) = &parse_name_or_document_file_argument(&arguments.name)?;
+    let backend = &arguments.backend;
     let mut options = ReplaceOptions::new().nodes(arguments.nodes);
     options.pool = arguments.pool;
     options.keep_out = arguments.keep_out;
@@ -59,7 +61,7 @@ pub(crate) async fn run(
     let limited = |driver: &AnyDriver| driver.clone().with_limits(None, arguments.max_lost);
     let preview = async |driver: &AnyDriver| limited(driver).preview_replace(name, &options).await;
     let (driver, preview) = invocation
-        .run_with_matching_driver(backend, (name, None), preview)
+        .run_with_matching_driver(backend, (name, document.as_ref()), preview)
         .await?;
     let has_nodes = !preview.replaces.is_empty();
 

@@ -114,17 +114,16 @@ impl NodeTable {
     }
 }
 
-/// Says how to replace a cluster's first node that has joined and is not ready.
+/// Says how to replace the nodes of a cluster that have joined and are not ready.
 fn replacement_hint(cluster: &str, snapshot: &Status) -> Option<String> {
     let dead = snapshot
         .nodes
         .iter()
-        .find(|node| node.state == "NotReady")?;
-    let replace = command!("replace", cluster, dead.name);
-    Some(format!(
-        "If {} does not recover, run `{replace}`.",
-        dead.name
-    ))
+        .filter(|node| node.state == "NotReady");
+    let dead: Vec<&str> = dead.map(|node| &*node.name).collect();
+    let replace = sdk_transport::Suggestion::command([&["replace", cluster], &*dead].concat());
+    (!dead.is_empty())
+        .then(|| format!("To replace the nodes that do not recover, run `{replace}`."))
 }
 
 /// Renders the table of machines that are unhealthy, in repair or stuck.

@@ -244,7 +244,7 @@ impl Request<'_> {
         (removes_dead_member && !dead.is_empty()).then(|| {
             Problem::warning(NODE_NOT_READY, message)
                 .with_evidence("dead", format_names(&dead))
-                .hint("recover the other dead nodes, or name them too")
+                .hint("recover the other dead nodes first, or name them too")
         })
     }
 

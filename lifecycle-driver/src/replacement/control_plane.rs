@@ -19,7 +19,12 @@ pub(super) fn check_removal(name: &str, members: &[(&str, Health)]) -> Option<Pr
     };
 
     if members.len() == 1 {
-        let hint = "grow the control plane to 3 nodes first";
+        let hint = match members[0].1 {
+            Health::Healthy => "grow the control plane to 3 nodes first",
+            Health::Dead | Health::Unknown => {
+                "recover its machine, for example by powering it on, or restore the cluster from a backup"
+            }
+        };
         return Some(refusal("it is the only member of etcd").hint(hint));
     }
 

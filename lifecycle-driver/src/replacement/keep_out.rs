@@ -42,7 +42,11 @@ pub(super) fn check_prerequisites(
     let mut taken = BTreeSet::new();
     for pool in spec.pools() {
         let name = &pool.id;
-        let needed = nodes.iter().filter(|node| node.pool == *name).count();
+        // The successor of a leaving node may already have its machine.
+        let needed = nodes
+            .iter()
+            .filter(|node| node.pool == *name && !node.is_deleting())
+            .count();
         let matching = machines_matching_sent_constraints(pool, machines);
         let free = matching.filter(|machine| machine.status == MachineStatus::Ready);
         let found = free

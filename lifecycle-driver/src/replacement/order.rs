@@ -11,15 +11,16 @@ use crate::plan::text::format_names;
 use crate::status::count;
 use crate::{ObservedNode, Status};
 
+pub(super) fn is_named(node: &ObservedNode, name: &str) -> bool {
+    node.name == short_name(name) || node.system_id.as_deref() == Some(name)
+}
+
 /// Returns the UIDs of the nodes that the request still has to replace.
 pub(super) fn select_nodes(
     cluster: &str,
     options: &ReplaceOptions,
     facts: &ClusterFacts,
 ) -> Result<BTreeSet<String>, Error> {
-    let is_named = |node: &ObservedNode, name: &String| {
-        node.name == short_name(name) || node.system_id.as_ref() == Some(name)
-    };
     let nodes = facts
         .status
         .nodes

@@ -48,10 +48,10 @@ impl fmt::Display for Record {
     }
 }
 
-/// Identifies the selection of a request, so that each unfinished request has its own record.
+/// Identifies a request, so that each unfinished one has its own record. Only the reason for keeping out may differ.
 pub(super) fn request_key(options: &ReplaceOptions) -> String {
     let nodes: BTreeSet<&str> = options.nodes.iter().map(|name| short_name(name)).collect();
-    fingerprint(&(nodes, &options.pool))
+    fingerprint(&(nodes, &options.pool, options.keep_out.is_some()))
 }
 
 /// MAAS displays a machine's name with its domain.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use lifecycle_core::{MachineStatus, Millis};
-use sdk_transport::{Error, ErrorKind, Suggestion::Retry, deadline};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, deadline, message};
 use tokio::sync::Mutex;
 
 use super::assess::{Moment, Request};
@@ -13,15 +13,17 @@ use super::deletion::{
     LEAVE_WITHIN_MS, has_begun_to_leave, is_refusal, machine_stays_error, node_stays_error,
 };
 use super::keep_out::{Exclusion, Outcome};
-use super::order::{awaits_successors, is_settled, order_nodes, select_nodes};
+use super::order::{awaits_successors, is_named, is_settled, order_nodes, select_nodes};
 use super::record::{Record, request_key};
 use super::{ReplaceOptions, ReplacedNodes};
+use crate::cluster_worker_access::suggest_replacement;
 use crate::deletion::awaited_release;
 use crate::gate::{Consent, Permit, Target};
 use crate::plan::approval::approval_not_saved_warning;
+use crate::plan::text::format_names;
 use crate::reconcile::{Reporter, Wait, is_transient, poll_until, retry, without_timeout};
 use crate::status::count;
-use crate::warning_codes::RELEASE_UNVERIFIED;
+use crate::warning_codes::{ALREADY_REPLACED, NODE_NOT_READY, NOT_VERIFIED, RELEASE_UNVERIFIED};
 use crate::{ObservedNode, Problem, Status};
 
 /// After this time without progress, the sizes of the pools are read again.
@@ -156,13 +158,7 @@ impl Run<'_> {
         let maas = &self.env.maas;
         let unfinished = maas.read(|maas| Exclusion::list_unfinished(maas, &self.request));
         self.exclusions = unfinished.await?.unwrap_or_default();
-        if self.exclusions.is_empty() && self.options.keep_out.is_none() {
-            let message = "not verified that MAAS has released the machine of the node that the interrupted run removed last";
-            self.warn(
-                Problem::warning(RELEASE_UNVERIFIED, message)
-                    .hint("check in MAAS that the cluster has no machine without a node"),
-            );
-        }
+        self.warn_of_earlier_removals(facts);
 
         for exclusion in self.exclusions.clone() {
             let mut nodes = order_nodes(&self.selected, facts).into_iter();
@@ -171,6 +167,38 @@ impl Run<'_> {
             }
         }
         Ok(())
+    }
+
+    fn warn_of_earlier_removals(&mut self, facts: &ClusterFacts) {
+        let status = &facts.status;
+        let successors =
+            Vec::from_iter(status.nodes.iter().filter(|node| !self.record.covers(node)));
+        let is_selected =
+            |node: &&&ObservedNode| self.options.nodes.iter().any(|name| is_named(node, name));
+        let skipped: Vec<String> = successors
+            .iter()
+            .filter(is_selected)
+            .map(|node| node.name.clone())
+            .collect();
+        if !skipped.is_empty() {
+            let message = format!(
+                "skipping {}: an interrupted run of this request has already replaced it",
+                format_names(&skipped)
+            );
+            let hint = message!["to replace it again, repeat ", Retry, " after this run"];
+            self.warn(Problem::warning(ALREADY_REPLACED, message).hint(hint));
+        }
+
+        // A machine that is kept out is still followed in MAAS.
+        let lacks_node = self
+            .awaited_sizes
+            .iter()
+            .any(|(pool, size)| count(status.pool(pool)) < *size);
+        if (lacks_node || !successors.is_empty()) && self.options.keep_out.is_none() {
+            let message = "not verified that MAAS has released the machine that an interrupted run removed last";
+            let hint = "check in MAAS that the cluster has no Deployed machine without a node";
+            self.warn(Problem::warning(NOT_VERIFIED, message).hint(hint));
+        }
     }
 
     /// Passes the gate again, deletes the node, and returns when it is gone.
@@ -383,6 +411,7 @@ impl Run<'_> {
     }
 
     async fn wait_for_successors(&mut self, facts: &ClusterFacts) -> Result<(), Error> {
+        self.check_successors_can_join(facts)?;
         let mut pools = facts.pools.clone();
         for (pool, former_size) in std::mem::take(&mut self.awaited_sizes) {
             // Another user may resize or remove the pool meanwhile.
@@ -408,6 +437,32 @@ impl Run<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Fails if the control plane lacks a node that it cannot get, because another of its members is dead.
+    fn check_successors_can_join(&self, facts: &ClusterFacts) -> Result<(), Error> {
+        let lacks_node = |pool: &String| {
+            self.awaited_sizes
+                .get(pool)
+                .is_some_and(|size| count(facts.status.pool(pool)) < *size)
+        };
+        let mut nodes = facts.status.nodes.iter();
+        let Some(dead) = nodes.find(|node| {
+            facts.is_control_plane(node) && facts.is_dead(node) && lacks_node(&node.pool)
+        }) else {
+            return Ok(());
+        };
+
+        let message = format!(
+            "the control plane gets no new node while {} is dead",
+            dead.name
+        );
+        let hint = message![
+            "recover that node, or replace it with ",
+            suggest_replacement(&self.env.cluster, &dead.name)
+        ];
+        let error = Error::new(ErrorKind::FailedState, message).with_hint(hint);
+        Err(error.with_details(serde_json::json!({"rule": NODE_NOT_READY})))
     }
 
     /// Polls the cluster until `check` returns a value. `awaited_pool` selects what a stall or a timeout explains.
@@ -493,6 +548,10 @@ impl Run<'_> {
     async fn clean_up_after(&mut self, mut error: Error) -> Error {
         if !self.has_progress {
             self.remove_record().await;
+        }
+        // The back end takes a machine that this run has marked Broken for a failed one.
+        if error.kind() == ErrorKind::Timeout && !self.result.kept_out.is_empty() {
+            error = error.with_hint(message!["repeat ", Retry, " to keep waiting"]);
         }
         if !self.result.replaced.is_empty() {
             error = error.with_evidence("already removed", self.result.replaced.join(", "));

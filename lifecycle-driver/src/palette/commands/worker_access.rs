@@ -3,12 +3,14 @@
 use async_trait::async_trait;
 use jiff::SignedDuration;
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
-use sdk_transport::{Error, Suggestion};
+use sdk_transport::Error;
 use serde_json::Value;
 
 use super::describe::fetch_kubeconfig;
 use crate::ObservedNode;
-use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers, is_unhealthy};
+use crate::cluster_worker_access::{
+    ClusterManager, ManagedWorker, ManagedWorkers, is_unhealthy, suggest_replacement,
+};
 use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
@@ -93,7 +95,7 @@ impl ClusterManager for Context {
             ),
             replacement_unsupported_reason: Some(format!(
                 "a repair replaces no node of a Palette cluster; use {}",
-                Suggestion::call_on("driver", "replace")
+                suggest_replacement(cluster, "NODE")
             )),
             ..ManagedWorkers::default()
         };

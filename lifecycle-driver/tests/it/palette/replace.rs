@@ -418,3 +418,62 @@ async fn node_that_vanishes_from_a_deployed_machine_is_a_failure() {
     assert_contains(error, &["still Deployed"]);
     assert_eq!(count_deletions(&lab), 1);
 }
+
+#[tokio::test(start_paused = true)]
+async fn other_dead_member_ends_the_wait_with_the_next_step() {
+    let lab = start(5, json!({})).await;
+    let members = nodes(&lab, "control-plane").await;
+    kill(&lab, &members[..2]).await;
+
+    let error = lab
+        .driver
+        .replace("shop", &named(&members[..1]))
+        .await
+        .unwrap_err();
+    assert_contains(error, &["no new node while", &members[1].name]);
+    assert_eq!(count_deletions(&lab), 1);
+    lab.driver
+        .replace("shop", &named(&members[1..2]))
+        .await
+        .unwrap();
+    assert_eq!(nodes(&lab, "control-plane").await.len(), 5);
+}
+
+#[tokio::test(start_paused = true)]
+async fn old_record_names_the_skipped_node_and_does_not_cover_keeping_out() {
+    let lab = start(1, json!({})).await;
+    let faulty = &nodes(&lab, "workers").await[..1];
+    let region = lab.testbed.region();
+    let spares = Vec::from_iter(
+        region
+            .machines()
+            .into_iter()
+            .filter(|it| it.status == "Ready"),
+    );
+    for spare in &spares {
+        region.allocate(&spare.system_id, "admin", "").unwrap();
+    }
+
+    // The successor gets the same machine.
+    let interrupt = async || {
+        let hasty = lab.driver.clone().timeout(MINUTE);
+        hasty.replace("shop", &named(faulty)).await.unwrap_err();
+        lab.testbed.clock().advance(MINUTE * 600).await;
+    };
+    interrupt().await;
+    let resumed = lab.driver.replace("shop", &named(faulty)).await.unwrap();
+    assert_contains(&resumed, &["W_ALREADY_REPLACED", &faulty[0].name]);
+    assert_eq!(count_deletions(&lab), 1);
+
+    interrupt().await;
+    for spare in &spares {
+        region.release(&spare.system_id, false).unwrap();
+    }
+    lab.testbed.clock().advance(MINUTE * 60).await;
+    let replaced = lab
+        .driver
+        .replace("shop", &named(faulty).keep_out("failed DIMM"))
+        .await
+        .unwrap();
+    assert_eq!(replaced.kept_out, [&*faulty[0].name]);
+}

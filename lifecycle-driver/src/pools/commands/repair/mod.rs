@@ -218,7 +218,7 @@ fn repair_error(desired: &DesiredState, hostname: &str, failure: &Failure) -> Er
         (Some(remedy), _) => message![format!("{remedy}, then repeat "), Retry],
         (None, Some(_)) => message![
             "check the machine's console, or replace its node with ",
-            Suggestion::call_on("driver", "replace")
+            crate::cluster_worker_access::suggest_replacement(&desired.spec.id, hostname)
         ],
         (None, None) => message![
             "check the machine's console, or replace the machine with ",

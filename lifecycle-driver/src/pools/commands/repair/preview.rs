@@ -90,7 +90,7 @@ pub(crate) fn to_preview(
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
     warnings.extend(repairs.observer.skipped_check.clone());
     warnings.extend(snapshot.cluster.unknown_remediation.clone());
-    warnings.extend(snapshot.cluster.unmanaged_node_warnings());
+    warnings.extend(snapshot.cluster.unmanaged_node_warnings(&snapshot.name));
 
     let plans = repairs.latest.machines.iter();
     RepairPreview {

@@ -51,7 +51,7 @@ impl Reconciler for RepairReconciler<'_> {
         mut snapshot: Box<Snapshot>,
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
-        for warning in snapshot.cluster.unmanaged_node_warnings() {
+        for warning in snapshot.cluster.unmanaged_node_warnings(&snapshot.name) {
             self.reported.warn(warning, report);
         }
 
