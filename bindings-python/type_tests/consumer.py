@@ -235,7 +235,7 @@ def engine() -> None:
     assert_type(lifecycle.decide(world), Decision)
     plan = lifecycle.preview(world, {"kind": "pause", "id": "c1"}, {"alternatives": False})
     assert_type(plan, Plan)
-    assert_type(lifecycle.decide_json("{}"), str)
+    assert_type(lifecycle.decide_json("{}"), str)  # pyright: ignore[reportDeprecated]
     lifecycle.preview(world, {"kind": "pauze", "id": "c1"})  # type: ignore[arg-type]
 
 
