@@ -25,6 +25,7 @@ fn other_values(rule: &str, default: &Value) -> Vec<Value> {
         ("events_status", _) => json!([403, 500]),
         ("gateway_reads", _) => json!(["project", "tenant"]),
         ("gateway_resize", _) => json!(["cloud_config", "node_pool"]),
+        ("node_deletion", _) => json!(["refuse", "ignore", "hide"]),
         ("scope", _) => json!([403]),
         ("validation_status", _) => json!([403, 404, 500]),
         _ => panic!("list the values of rule {rule}"),
