@@ -62,6 +62,9 @@ ntp_servers: [ntp.ubuntu.com]
 # The time zone in which Palette runs the cluster's schedules.
 # time_zone: Europe/Berlin
 
+# Keep Palette's agent at its version when Palette is upgraded.
+# pause_agent_upgrades: true
+
 # Namespaces that Palette creates, with their quotas. `apply` never removes a namespace.
 # namespaces:
 #   - {name: shop, cpu_cores: 8, memory_mib: 16384, gpu_limit: 0}
@@ -174,6 +177,7 @@ features:
 #   spread_by                  Prefix of the MAAS tags to spread nodes across, such as "rack-". Used only for planning.
 # control_plane and workers
 #   annotations                Annotations for the pool's nodes.
+#   health_check_override      YAML text with MachineHealthCheck settings for Palette. A change replaces the nodes.
 #   taints                     Node taints, each with a key, value and effect.
 #   max_unhealthy              Stop replacing unhealthy nodes above this number or percentage. Palette ignores it.
 #   drain_deadline_s           Maximum time to drain a node, in seconds. Palette ignores it.
@@ -185,6 +189,7 @@ features:
 #   rolling_update             Also accepts custom limits: {custom: {max_surge: 2, max_unavailable: 1}}.
 #   max_parallel               Maximum number of nodes to replace at a time. Palette uses only rolling_update.
 #   node_repave_interval_s     Minimum time between two node replacements, in seconds.
+#   kubeadm_override           YAML text with kubeadm settings for Palette. A change replaces the nodes.
 #   skip_update                Keeps outdated nodes until you set the field back to false.
 # machine_management
 #   patch_on_boot              Installs OS patches when a node first boots.

@@ -41,3 +41,13 @@ test('a gateway is read and resized by name', async (t) => {
   await driver.resizeGateway('maas-gateway', 3, { plan: await driver.previewResizeGateway('maas-gateway', 3) });
   assert.equal((await driver.gatewayStatus('maas-gateway')).nodes.length, 3);
 });
+
+test('a gateway is described, and a plan is Markdown', async (t) => {
+  const { driver } = await start(t);
+  const gateway = await driver.describeGateway('maas-gateway');
+  assert.deepEqual(await driver.describe(gateway), gateway);
+  assert.equal((await driver.preview(gateway)).has_changes, false);
+
+  assert.match((await driver.previewScale('edge-lab', 3)).toMarkdown(), /^### Cluster `edge-lab`[^]*```diff\n~ pool workers/);
+  assert.match((await driver.preview([gateway, await driver.describe('edge-lab')])).toMarkdown(), /### All documents/);
+});

@@ -311,6 +311,11 @@ export class Driver {
     return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
 
+  /** Exports an installed gateway as a document, which refers to environment variables for its secrets. */
+  async describeGateway(gateway: string | GatewayFields | Gateway, options?: OperationOptions): Promise<GatewayDocument> {
+    return GatewayDocument._of(await this.#ask('describe_gateway', 'GatewayDocument', targetOf(gateway), options));
+  }
+
   /** Exports a cluster profile, such as `'base@1.2.0'`, as a document. Without a version, exports the highest. */
   async describeProfile(profile: string | ProfileFields, options?: OperationOptions): Promise<ProfileDocument> {
     return new ProfileDocument(await this.#ask('describe_profile', 'ProfileDocument', targetOf(profile), options));
@@ -318,15 +323,18 @@ export class Driver {
 
   /** Exports the version of a cluster profile that a document names. */
   describe(profile: ProfileFields, options?: OperationOptions): Promise<ProfileDocument>;
+  /** Exports a gateway. To pass its name, use {@link Driver.describeGateway}. */
+  describe(gateway: GatewayFields | Gateway, options?: OperationOptions): Promise<GatewayDocument>;
   /**
    * Exports a running cluster as a document. Applying the document changes nothing. Use `toYaml()` to save it.
    *
    * With `patches`, pack overrides have a `patch` in place of `values` wherever it gives the same result.
    */
   describe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
-  async describe(cluster: string | ClusterInput | ListedCluster | ProfileFields, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | ProfileDocument> {
+  async describe(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway | ProfileFields, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | GatewayDocument | ProfileDocument> {
     const { patches, ...others } = optionsOf(options);
     if (kindOf(cluster) === 'profile') return this.describeProfile(cluster as ProfileFields, others);
+    if (kindOf(cluster) === 'gateway') return this.describeGateway(cluster as GatewayFields, others);
     return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', targetOf(cluster), others));
   }
 
@@ -531,7 +539,7 @@ export class Driver {
   }
 
   /**
-   * Sets the size of a Palette cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
+   * Sets the size of a cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
    *
    * Also edit the cluster's document, or the next {@link Driver.apply} restores the old size.
    */

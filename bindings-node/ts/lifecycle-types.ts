@@ -182,6 +182,8 @@ export interface AdoptionPreview {
   pool: string;
   /** Warnings, for example about machines that the next `apply` will replace. */
   warnings: Problem[];
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -486,6 +488,11 @@ export interface ClusterDocument {
   /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
   /**
+   * Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
+   * Palette keeps its setting.
+   */
+  pause_agent_upgrades?: boolean | null;
+  /**
    * Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
    * it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
    */
@@ -609,6 +616,8 @@ export interface ClusterPreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -750,6 +759,12 @@ export interface ControlPlaneDocument {
    * `none`.
    */
   erase?: Erase;
+  /**
+   * YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+   * you omit this field, Palette keeps its value.
+   */
+  health_check_override?: string | null;
   /**
    * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
    * API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
@@ -897,6 +912,8 @@ export interface DeletionPreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -956,6 +973,8 @@ export interface DisownPreview {
   name: string;
   /** Warnings about work on the machines that will stay unfinished. */
   warnings: Problem[];
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2268,6 +2287,8 @@ export interface OfflinePreview {
   plan: Plan;
   /** Changed fields that have no effect. */
   warnings?: Problem[];
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2797,6 +2818,8 @@ export interface PoolsPreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2955,6 +2978,8 @@ export interface ProfilePreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3131,6 +3156,8 @@ export interface RepairPreview {
   name: string;
   /** Warnings, such as skipped machines or a pool with too many unhealthy machines to repair. */
   warnings: Problem[];
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3445,6 +3472,8 @@ export interface ServicePreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3508,6 +3537,8 @@ export interface SetPreview {
    * be written. An earlier plan in the file is removed even then.
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3708,6 +3739,8 @@ export interface UpdatePreview {
   plan: Plan;
   /** Risks, and document fields that have no effect on a running cluster or cannot be compared. */
   warnings?: Problem[];
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3816,11 +3849,23 @@ export interface WorkerPoolDocument {
    */
   erase?: Erase;
   /**
+   * YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+   * you omit this field, Palette keeps its value.
+   */
+  health_check_override?: string | null;
+  /**
    * Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
    * API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
    * series. Default: `false`.
    */
   in_memory?: boolean;
+  /**
+   * YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
+   * and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
+   * If you omit this field, Palette keeps its value.
+   */
+  kubeadm_override?: string | null;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
   labels?: Record<string, string> | undefined;
   /** Constraints for allocating the pool's MAAS machines. */

@@ -60,6 +60,10 @@ export function inWordsToo<T>(kind: string, value: T): T {
     const say = (): string => open(inWords(kind, JSON.stringify(value))) as string;
     Object.defineProperty(value, 'toString', { value: say, configurable: true });
     Object.defineProperty(value, inspect.custom, { value: say, configurable: true });
+    if (kind.endsWith('Preview')) {
+      const toMarkdown = (): string => open(lifecycle('to_markdown', [JSON.stringify({ kind, preview: value })])) as string;
+      Object.defineProperty(value, 'toMarkdown', { value: toMarkdown, configurable: true });
+    }
   }
   return value;
 }

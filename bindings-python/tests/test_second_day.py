@@ -48,3 +48,14 @@ def test_gateway_is_read_and_resized_by_name():
         assert len(driver.gateway_status("maas-gateway").nodes) == 1
         driver.resize_gateway("maas-gateway", 3, plan=driver.preview_resize_gateway("maas-gateway", 3)).result()
         assert len(driver.gateway_status("maas-gateway").nodes) == 3
+
+
+def test_gateway_is_described_and_a_plan_is_markdown(driver):
+    gateway = driver.describe_gateway("maas-gateway")
+    assert driver.describe(gateway) == gateway
+    assert not driver.preview(gateway).has_changes
+
+    text = driver.preview_scale("edge-lab", 3).to_markdown()
+    assert text.startswith("### Cluster `edge-lab`")
+    assert "```diff\n~ pool workers" in text
+    assert "### All documents" in driver.preview([gateway, driver.describe("edge-lab")]).to_markdown()

@@ -3,7 +3,9 @@
 //! A field is an error if the cluster would get the wrong machines or would never start. A field that is only ignored
 //! is a warning that describes the consequence.
 
-use lifecycle_core::spec::{Arch, ClusterDocument, MachineRequirements, is_synchronised};
+use lifecycle_core::spec::{
+    Arch, ClusterDocument, EditEffect, Field, MachineRequirements, is_synchronised,
+};
 use lifecycle_core::{Code, Erase, Finding, ManagedBy, OnNoSpare, Severity, Strategy};
 
 use crate::health_limit::check_health_limits;
@@ -41,6 +43,7 @@ pub(crate) fn check_document_support(
     check_network(document, &mut findings);
     check_default_service_range(document, &mut findings);
     check_pools(document, &mut findings);
+    check_overrides(document, &mut findings);
     check_health_limits(document, &mut findings);
     check_features(document, &mut findings);
     check_cluster_settings(document, &mut findings);
@@ -317,6 +320,33 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
+/// Rejects the overrides that only Palette can merge. Without them, the nodes would differ from what the document says.
+fn check_overrides(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+    let mut check = |pool: &str, field: &str, text: Option<&str>| {
+        let path = format!("{pool}/{field}");
+        let effect = Field::of_cluster(&path).map(|row| row.effect(ManagedBy::ClusterApi));
+        if let Some(EditEffect::Refused(remedy)) = effect
+            && text.is_some_and(|text| !text.trim().is_empty())
+        {
+            let message = format!("`{field}` is not supported: only Palette merges overrides");
+            let hint = format!("remove `{field}`, and {remedy}");
+            findings.push(Finding::new(Code::Unsupported, path, message).hint(hint));
+        }
+    };
+
+    let health_check = document.control_plane.health_check_override.as_deref();
+    check("/control_plane", "health_check_override", health_check);
+    for (index, pool) in document.workers.iter().enumerate() {
+        let path = format!("/workers/{index}");
+        check(
+            &path,
+            "health_check_override",
+            pool.health_check_override.as_deref(),
+        );
+        check(&path, "kubeadm_override", pool.kubeadm_override.as_deref());
+    }
+}
+
 fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
     let CommonPoolFields { name, machines, .. } = pool;
     let path = format!("{}/machines", pool.path);
@@ -428,6 +458,13 @@ fn check_cluster_settings(document: &ClusterDocument, findings: &mut Vec<Finding
             "/time_zone",
             "`time_zone` is ignored: Cluster API schedules no maintenance",
             "remove `time_zone`",
+        ));
+    }
+    if document.pause_agent_upgrades == Some(true) {
+        findings.push(ignored_field_warning(
+            "/pause_agent_upgrades",
+            "`pause_agent_upgrades` is ignored: Cluster API installs no Palette agent",
+            "remove `pause_agent_upgrades`",
         ));
     }
     if document.namespaces.iter().flatten().next().is_some() {

@@ -158,15 +158,16 @@ pub(crate) enum Command {
         palette-maas status --machines\n  \
         palette-maas status pools.yaml -o wide")]
     Status(StatusArguments),
-    /// Export a running cluster or machine pools as a document
+    /// Export a cluster, gateway or machine pools as a document
     #[command(after_help = "\
         To export the configuration of one MAAS machine, use `describe machine HOSTNAME`.\n\n\
         Examples:\n  \
         palette-maas describe edge-lab > edge-lab.yaml\n  \
+        palette-maas describe gateway/maas-gateway\n  \
         palette-maas describe profile/base@1.0.0\n  \
         palette-maas describe lab -o json")]
     Describe {
-        /// Name of the cluster or machine pools, `profile/NAME[@VERSION]` for a cluster profile, or a document
+        /// Name of the cluster or machine pools, `gateway/NAME`, `profile/NAME[@VERSION]`, or a document
         #[arg(value_name = "NAME|FILE", value_parser = NonEmptyStringValueParser::new())]
         name: String,
         /// Write the pack overrides of a Palette cluster as `patch` wherever that gives the same values

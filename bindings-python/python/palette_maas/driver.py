@@ -686,7 +686,7 @@ class _Driver(Patchable):
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[AppliedCluster]:
-        """Sets the size of a Palette cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
+        """Sets the size of a cluster's worker pool, and waits until its nodes are ready. Changes nothing else.
 
         `pool` is optional if the cluster has only one worker pool. Also edit the cluster's document, or the next
         `apply()` restores the old size. See `apply()` for `plan`, `max_lost` and `timeout`.
@@ -722,7 +722,7 @@ class _Driver(Patchable):
             nodes: The nodes to replace, by hostname or MAAS system ID.
             pool: The node pool whose nodes are all replaced, instead of `nodes`.
             keep_out: The reason for marking each machine Broken in MAAS, so that it is not allocated again. Needs a MAAS
-                administrator's key, a spare machine for each node, and a node pool that names a resource pool.
+                admin API key, a spare machine for each node, and a node pool that names a resource pool.
             approve_repave: Approve the replacement. Without this or `plan`, the call raises `RefusedError`.
             plan: The result of `preview_replace`, which approves the nodes that it lists.
             max_lost: Maximum number or percentage of in-use machines to release.
@@ -977,6 +977,10 @@ class Driver(_Driver):
         """
         return cast(World, WorldDict(self._native.ask("observe", _target(cluster), timeout)))
 
+    def describe_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument:
+        """Exports an installed gateway as a document, which refers to environment variables for its secrets."""
+        return cast(GatewayDocument, GatewayDocument._shaped(self._native.ask("describe_gateway", _target(gateway), timeout)))
+
     def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
         return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _target(profile), timeout)))
@@ -985,9 +989,12 @@ class Driver(_Driver):
     def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
+    def describe(self, cluster: GatewayDocument | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument: ...
+
+    @overload
     def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | ProfileDocument:
+    def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
@@ -995,6 +1002,8 @@ class Driver(_Driver):
         """
         if _kind(cluster) == "profile":
             return self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
+        if _kind(cluster) == "gateway":
+            return self.describe_gateway(cast(GatewayDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
         return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _target(cluster), timeout)))
 
@@ -1219,6 +1228,10 @@ class AsyncDriver(_Driver):
         """
         return cast(World, WorldDict(await self._native.ask("observe", _target(cluster), timeout)))
 
+    async def describe_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument:
+        """Exports an installed gateway as a document, which refers to environment variables for its secrets."""
+        return cast(GatewayDocument, GatewayDocument._shaped(await self._native.ask("describe_gateway", _target(gateway), timeout)))
+
     async def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
         return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _target(profile), timeout)))
@@ -1227,9 +1240,12 @@ class AsyncDriver(_Driver):
     async def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
+    async def describe(self, cluster: GatewayDocument | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument: ...
+
+    @overload
     async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    async def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | ProfileDocument:
+    async def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
@@ -1237,6 +1253,8 @@ class AsyncDriver(_Driver):
         """
         if _kind(cluster) == "profile":
             return await self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
+        if _kind(cluster) == "gateway":
+            return await self.describe_gateway(cast(GatewayDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
         return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _target(cluster), timeout)))
 

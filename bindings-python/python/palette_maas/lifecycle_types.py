@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Mapping
 from datetime import timedelta
@@ -383,6 +384,10 @@ class AdoptionPreview(Data):
     warnings: list[Problem]
     """Warnings, for example about machines that the next `apply` will replace."""
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class AffectedResource(Data):
     """A resource in use that an operation may release, redeploy or delete."""
@@ -681,6 +686,10 @@ class ClusterDocument(Data):
     """IP address ranges for machines, pods and services."""
     ntp_servers: list[str] = default([])
     """NTP servers for the nodes. Default: the servers configured in the image."""
+    pause_agent_upgrades: bool | None = None
+    """Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
+    Palette keeps its setting.
+    """
     role_bindings: list[RoleBindingDocument] | None = None
     """Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
     it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
@@ -732,6 +741,7 @@ class ClusterDocument(Data):
             namespaces: list[NamespaceDocument] | None = ...,
             network: NetworkDocument = ...,
             ntp_servers: list[str] = ...,
+            pause_agent_upgrades: bool | None = ...,
             role_bindings: list[RoleBindingDocument] | None = ...,
             schema_version: int = ...,
             ssh_keys: list[str] = ...,
@@ -839,6 +849,10 @@ class ClusterPreview(Data):
                 An earlier plan in the file is removed even then.
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
+
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
 
 
 class ClusterProfile(Data):
@@ -964,6 +978,11 @@ class ControlPlaneDocument(Data):
     """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
     `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     `none`.
+    """
+    health_check_override: str | None = None
+    """YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+    you omit this field, Palette keeps its value.
     """
     in_memory: bool = False
     """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
@@ -1098,6 +1117,10 @@ class DeletionPreview(Data):
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class Desired(TypedDict):
     """Desired state of all clusters and gateways. Change it only through `admit`, which validates each
@@ -1149,6 +1172,10 @@ class DisownPreview(Data):
     """The name of the document."""
     warnings: list[Problem]
     """Warnings about work on the machines that will stay unfinished."""
+
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
 
 
 class DisownedMachines(Data):
@@ -2625,6 +2652,10 @@ class OfflinePreview(Data):
     warnings: list[Problem] = default([])
     """Changed fields that have no effect."""
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class Opening(TypedDict):
     """One occurrence of a maintenance window."""
@@ -3161,6 +3192,10 @@ class PoolsPreview(Data):
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class Position(Data):
     """A line and column in a source text."""
@@ -3340,6 +3375,10 @@ class ProfilePreview(Data):
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class Progress(Data):
     """Progress of a cluster, gateway or pool toward its desired state."""
@@ -3496,6 +3535,10 @@ class RepairPreview(Data):
     """The name of the cluster or machine pools document."""
     warnings: list[Problem]
     """Warnings, such as skipped machines or a pool with too many unhealthy machines to repair."""
+
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
 
 
 class RepairStatus(Data):
@@ -3865,6 +3908,10 @@ class ServicePreview(Data):
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class ServicedPools(Data):
     """The result of a rolling restart or rolling hardware tests."""
@@ -3929,6 +3976,10 @@ class SetPreview(Data):
                 An earlier plan in the file is removed even then.
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
+
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
 
 
 class Status(Data):
@@ -4120,6 +4171,10 @@ class UpdatePreview(Data):
     warnings: list[Problem] = default([])
     """Risks, and document fields that have no effect on a running cluster or cannot be compared."""
 
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
+
 
 class UpdatedCluster(Data):
     """The result of updating a cluster."""
@@ -4206,10 +4261,20 @@ class WorkerPoolDocument(Data):
     `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     `none`.
     """
+    health_check_override: str | None = None
+    """YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+    you omit this field, Palette keeps its value.
+    """
     in_memory: bool = False
     """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
     API and at least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release
     series. Default: `false`.
+    """
+    kubeadm_override: str | None = None
+    """YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
+    and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
+    If you omit this field, Palette keeps its value.
     """
     labels: dict[str, str] = default({})
     """Kubernetes labels to set on the pool's nodes. Default: none."""

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use lifecycle_driver::ProfileSelector;
-use lifecycle_driver::any::{AnyDriver, Described};
+use lifecycle_driver::any::{AnyDocument, AnyDriver, Described};
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::Error;
 
@@ -11,7 +11,7 @@ use crate::args::DocumentKind;
 use crate::context::driver_selection::BackendArgs;
 use crate::input::deletion_operands::split_kind_and_name;
 use crate::input::documents::{parse_name_or_document_file_argument, read_name_or_document};
-use crate::input::inapplicable_options::reject_options_of_other_kinds;
+use crate::input::inapplicable_options::{OptionScope, reject_options_of_other_kinds};
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
 
@@ -50,8 +50,25 @@ async fn fetch_document(
         Ok((profile.name.clone(), Described::Profile(Box::new(profile))))
     };
 
-    if let Some((DocumentKind::Profile, name)) = split_kind_and_name(operand) {
-        return describe_profile(name.into()).await;
+    let describe_gateway = async |name: &str, document: Option<&AnyDocument>| {
+        let flags = [
+            backend.first_given_backend_flag(),
+            ("--patches", patches, OptionScope::Clusters),
+        ];
+        reject_options_of_other_kinds(&flags, &[DocumentKind::Gateway])?;
+        let driver = invocation.resolve_api_config()?.palette_driver()?;
+        let driver = match document {
+            Some(document) => driver.for_gateway(document.gateway()?)?,
+            None => driver,
+        };
+        let gateway = driver.describe_gateway(name).await?;
+        Ok((gateway.name.clone(), Described::Gateway(Box::new(gateway))))
+    };
+
+    match split_kind_and_name(operand) {
+        Some((DocumentKind::Profile, name)) => return describe_profile(name.into()).await,
+        Some((DocumentKind::Gateway, name)) => return describe_gateway(name, None).await,
+        _ => {}
     }
     let (name, document) = read_name_or_document(operand)?;
     if let Some(profile) = document
@@ -59,6 +76,13 @@ async fn fetch_document(
         .and_then(|document| document.profile().ok())
     {
         return describe_profile((&profile).into()).await;
+    }
+
+    if document
+        .as_ref()
+        .is_some_and(|document| document.gateway().is_ok())
+    {
+        return describe_gateway(&name, document.as_ref()).await;
     }
 
     let describe = async |driver: &AnyDriver| {

@@ -28,7 +28,7 @@ pub(crate) struct ReplaceArguments {
     /// Replace all nodes of this pool
     #[arg(long, value_name = "POOL", value_parser = NonEmptyStringValueParser::new())]
     pool: Option<String>,
-    /// Mark each machine Broken with this reason, so that it is not allocated again. Needs a MAAS administrator's key and a spare
+    /// Mark each machine Broken with this reason, so that it is not allocated again. Needs a MAAS admin API key and a spare
     #[arg(long, value_name = "REASON")]
     keep_out: Option<String>,
     /// Approve the replacement, and skip the confirmation prompt

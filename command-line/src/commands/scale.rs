@@ -2,13 +2,9 @@
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
-use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyOutcome, AnyPreview};
-use lifecycle_driver::document::write;
-use lifecycle_driver::select_pool_to_scale;
+use lifecycle_driver::any::{AnyDriver, AnyOutcome, AnyPreview};
 use sdk_transport::Error;
 
-use crate::commands::apply::{ApplyArguments, apply_documents};
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::input::timeout::TimeoutArgs;
@@ -100,67 +96,35 @@ pub(crate) async fn run(
             "use `{}` to resize a machine pool",
             command!("pools", "scale")
         ))),
-        AnyDriver::Clusters(driver) => driver.preview_scale(&name, pool, size).await.map(Some),
-        AnyDriver::ClusterApi(_) => Ok(None),
+        driver => driver.preview_scale(&name, pool, size).await,
     };
     let (mut driver, preview) = invocation
         .run_with_matching_driver(&backend, (&name, None), preview)
         .await?;
 
-    if let Some(preview) = preview.map(AnyPreview::from) {
-        let mut view = preview.view(shows_all(invocation));
-        set_target(&mut view, invocation, &backend, &driver, None)?;
-        omit_need_for_maas(&mut view);
-        log_plan(&view);
-        if !preview.feasible() {
-            return Err(ExitReason::Exit(1));
-        }
-
-        if preview.has_work() && !arguments.yes {
-            fail_if_maas_is_needed(&preview)?;
-            prompt_for_plan_approval("Apply these changes?", Attempt::First).await?;
-            driver = driver.with_limits(preview.agreement(), None);
-        }
-
-        let driver = arguments.wait.limit(driver);
-        let scaling = driver.palette("`scale`")?.scale(&name, pool, size);
-        let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
-        invocation.output.print_value(&name, &scaled)?;
-    } else {
-        // A separate patch would take `replicas` from the field manager of `apply`, which would then conflict.
-        let documents = resized_document(driver.describe(&name).await?, pool, size)?;
-        let apply =
-            ApplyArguments::for_generated_document(arguments.yes, arguments.wait.timeout, backend);
-        apply_documents(invocation, apply, documents).await?;
+    let preview = AnyPreview::from(preview);
+    let mut view = preview.view(shows_all(invocation));
+    set_target(&mut view, invocation, &backend, &driver, None)?;
+    omit_need_for_maas(&mut view);
+    log_plan(&view);
+    if !preview.feasible() {
+        return Err(ExitReason::Exit(1));
     }
+
+    if preview.has_work() && !arguments.yes {
+        fail_if_maas_is_needed(&preview)?;
+        prompt_for_plan_approval("Apply these changes?", Attempt::First).await?;
+        driver = driver.with_limits(preview.agreement(), None);
+    }
+
+    let scaling = arguments.wait.limit(driver).scale(&name, pool, size)?;
+    let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
+    invocation.output.print_value(&name, &scaled)?;
 
     log!(
         "Set `size: {size}` for this pool in your cluster document, or the next `apply` will restore the old size."
     );
     Ok(())
-}
-
-fn resized_document(
-    mut cluster: ClusterDocument,
-    pool: Option<&str>,
-    size: u32,
-) -> Result<Vec<AnyDocument>, Error> {
-    let pools: Vec<_> = cluster
-        .workers
-        .iter()
-        .map(|pool| (&*pool.name, pool.bounds().is_some()))
-        .collect();
-    let selected = select_pool_to_scale(&cluster.name, &pools, pool)?;
-    for pool in cluster
-        .workers
-        .iter_mut()
-        .filter(|pool| pool.name == selected)
-    {
-        pool.size = size;
-    }
-    AnyDocument::parse_all(&write(&cluster)?, &cluster.name)
-        .into_iter()
-        .collect()
 }
 
 #[cfg(test)]

@@ -9,7 +9,6 @@ pub(crate) mod hints;
 pub(crate) mod html_report;
 pub(crate) mod jsonpath;
 pub(crate) mod node_table;
-pub(crate) mod plan_markdown;
 pub(crate) mod plan_text;
 pub(crate) mod plans;
 pub(crate) mod progress;

@@ -6,7 +6,7 @@ use console::{Style, Term, measure_text_width};
 use lifecycle_driver::stepwise::RunEstimate;
 use lifecycle_driver::{Line, LineKind, PlanView};
 
-use crate::output::wrapping::{MIN_TEXT_WIDTH, append_wrapped, terminal_width};
+use crate::output::wrapping::terminal_width;
 use crate::output::{are_json_logs_enabled, mask_secrets};
 
 /// The capabilities of an output stream. The default is plain text with lines of any length.
@@ -33,17 +33,8 @@ impl Layout {
 
     fn format_line(self, line: &Line) -> String {
         let style = style_of(line.kind).force_styling(self.has_colour);
-        let mut out = format!("{}{}", style.apply_to(&line.label), line.columns);
-        let width = self.width.unwrap_or(usize::MAX);
-        let column = measure_text_width(&out);
-        let is_plain_heading = line.columns.is_empty() && line.kind == LineKind::Heading;
-        let indent = if !is_plain_heading && column + MIN_TEXT_WIDTH <= width {
-            column
-        } else {
-            4
-        };
-        append_wrapped(&mut out, &line.text, indent, width);
-        out + "\n"
+        let label = style.apply_to(&line.label).to_string();
+        line.wrapped(&label, self.width.unwrap_or(usize::MAX), measure_text_width)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::format::Format;
 use crate::output::plan_text::Layout;
-use crate::output::{escape_control_chars, mask_secrets, plan_markdown};
+use crate::output::{escape_control_chars, mask_secrets};
 
 /// Whether lists in a plan are complete and its steps are shown.
 pub(crate) fn shows_all(invocation: &Invocation) -> bool {
@@ -51,7 +51,7 @@ pub(crate) fn print_plans_with_estimate<T: Serialize + Display>(
         Err(error) => Some(Err((&*preview.heading, error))),
     });
     let text = if is_markdown {
-        plan_markdown::format_comment(&plans.collect::<Vec<_>>(), &totals)
+        PlanView::format_comment(&plans.collect::<Vec<_>>(), &totals, mask_secrets)
     } else {
         let texts = plans.map(|plan| match plan {
             Ok(view) => Layout::of_stdout().format(&view.lines()),

@@ -1,10 +1,8 @@
 //! Wraps text at words, to the width of a terminal. Pipes and files get each line whole.
 
 use console::{Term, measure_text_width};
+use lifecycle_driver::Line;
 
-/// Wrapped text is indented to its column only if this many characters then fit on a line.
-pub(super) const MIN_TEXT_WIDTH: usize = 24;
-const MAX_REMARK_BYTES: usize = 32;
 /// A line that starts with one of these is a command to copy.
 const PROGRAMS: [&str; 6] = [
     "palette-maas ",
@@ -45,49 +43,15 @@ fn wrap_line(line: &str, width: usize) -> String {
     // In a table, only the last column is wrapped.
     let last_column = text.rfind("  ").map(|at| margin + at + 2);
     let (start, indent) = match last_column.map(|at| (at, measure_text_width(&line[..at]))) {
-        Some((at, column)) if column + MIN_TEXT_WIDTH <= width => (at, column),
+        Some((at, column)) if column + Line::MIN_TEXT_WIDTH <= width => (at, column),
         _ => (margin, margin + 4),
     };
-    let mut out = line[..start].to_owned();
-    append_wrapped(&mut out, &line[start..], indent, width);
-    out
-}
-
-/// Appends `text` to the start of a line. Further lines are indented by `indent`.
-pub(super) fn append_wrapped(out: &mut String, text: &str, indent: usize, width: usize) {
-    let mut column = measure_text_width(out);
-    for word in split_at_line_breaks(text) {
-        let can_break = column > indent && word != " ";
-        if can_break && column + measure_text_width(word.trim_end()) > width {
-            out.truncate(out.trim_end().len());
-            *out += &format!("\n{:indent$}", "");
-            column = indent;
-        }
-        *out += word;
-        column += measure_text_width(word);
-    }
-}
-
-/// Splits text after each space at which a line may break. A short remark in parentheses stays together. So does a
-/// command in backticks, because a part of it could do something else when it is pasted.
-fn split_at_line_breaks(mut text: &str) -> impl Iterator<Item = &str> {
-    std::iter::from_fn(move || {
-        let group_end = match text.as_bytes() {
-            [b'`', ..] => text[1..].find('`').map(|at| at + 1),
-            [b'(', ..] => text
-                .bytes()
-                .take(MAX_REMARK_BYTES + 1)
-                .position(|byte| byte == b')'),
-            _ => None,
-        };
-        let start = group_end.unwrap_or(0);
-        let end = text[start..]
-            .find(' ')
-            .map_or(text.len(), |at| start + at + 1);
-        let word;
-        (word, text) = text.split_at(end);
-        (!word.is_empty()).then_some(word)
-    })
+    Line::wrap_text(
+        &line[..start],
+        &line[start..],
+        (indent, width),
+        measure_text_width,
+    )
 }
 
 #[cfg(test)]

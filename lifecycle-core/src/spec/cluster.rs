@@ -115,6 +115,9 @@ pub struct ClusterDocument {
     /// Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
     /// it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
     pub role_bindings: Option<Vec<RoleBindingDocument>>,
+    /// Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
+    /// Palette keeps its setting.
+    pub pause_agent_upgrades: Option<bool>,
 }
 
 /// Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the

@@ -216,6 +216,10 @@ const DOMAIN_IS_FIXED: EditEffect =
     EditEffect::Refused("create a new cluster, because the MAAS provider forbids a new domain");
 const NEEDS_MANIFESTS: EditEffect =
     EditEffect::Refused("list the add-on's Kubernetes manifests in `addons`");
+const NEEDS_MAX_UNHEALTHY: EditEffect =
+    EditEffect::Refused("use `max_unhealthy`, or edit the exported MachineHealthCheck");
+const NEEDS_KUBEADM_TEMPLATE: EditEffect =
+    EditEffect::Refused("edit the pool's KubeadmConfigTemplate in the exported manifests");
 const NEEDS_NAMED_STRATEGY: EditEffect =
     EditEffect::Refused("use `expand_first` or `contract_first` for the control plane");
 
@@ -534,6 +538,12 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
         REPLACES_NOTHING,
     ),
+    field_row(
+        "/control_plane/health_check_override",
+        CarriedOut,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    )
+    .on_cluster_api(NEEDS_MAX_UNHEALTHY),
     // Renaming a pool replaces it.
     field_row("/workers/*/name", CarriedOut, REPLACES_POOL),
     field_row("/workers/*/size", CarriedOut, REPLACES_NOTHING),
@@ -644,6 +654,18 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         KUBEADM_REPLACES_POOL,
     ),
     field_row(
+        "/workers/*/health_check_override",
+        CarriedOut,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    )
+    .on_cluster_api(NEEDS_MAX_UNHEALTHY),
+    field_row(
+        "/workers/*/kubeadm_override",
+        CarriedOut,
+        REPLACES_POOL_EXCEPT_ON_CAPI,
+    )
+    .on_cluster_api(NEEDS_KUBEADM_TEMPLATE),
+    field_row(
         "/addons",
         OnlyRead("Palette installs only the packs of the cluster profile"),
         REPLACES_NOTHING,
@@ -727,6 +749,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     )
     .on_cluster_api(ONLY_PALETTE),
     field_row("/time_zone", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/pause_agent_upgrades", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
     field_row("/namespaces/*/name", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
     field_row("/namespaces/*/cpu_cores", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
     field_row("/namespaces/*/memory_mib", CarriedOut, REPLACES_NOTHING)

@@ -41,6 +41,7 @@ mod pack_overrides;
 mod partial_validation;
 mod plan;
 mod pool;
+mod pool_overrides;
 mod profile_document;
 mod profiles;
 pub(crate) mod reader;

@@ -54,6 +54,12 @@ pub fn pack_values(text: &str) -> String {
         .unwrap_or_else(|| normalize_unparsed(text))
 }
 
+pub(super) fn is_yaml_mapping(text: &str) -> bool {
+    let text = text.trim_start_matches(BYTE_ORDER_MARK);
+    canonical_yaml(text, PoolRole::ControlPlane, canonical_scalar)
+        .is_some_and(|canonical| canonical.starts_with('{'))
+}
+
 /// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.
 /// Changing those settings does not replace workers.
 #[must_use]

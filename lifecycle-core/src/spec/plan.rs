@@ -1,5 +1,6 @@
 //! Conversion of documents to the engine's specs, and of engine paths back to document paths.
 
+use super::pool_overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE};
 use super::template::{Template, hash_in_place_settings};
 use super::{
     ClusterDocument, ControlPlaneDocument, Field, GatewayDocument, MachineRequirements,
@@ -64,7 +65,8 @@ fn to_control_plane_spec(document: &ClusterDocument, pool: &ControlPlaneDocument
             pool.allow_workloads,
         )),
         ..with_revision_and_requirements(
-            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts),
+            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts)
+                .with_override(HEALTH_CHECK_OVERRIDE, pool.health_check_override.as_deref()),
             PoolSpec::new(pool.name.clone(), PoolRole::ControlPlane, pool.size),
             &of_nodes,
         )
@@ -88,7 +90,9 @@ fn to_worker_spec(document: &ClusterDocument, pool: &WorkerPoolDocument) -> Pool
         reservation: reserved_for(&pool.name, pool.on_vm_hosts),
         inplace_revision: Some(hash_in_place_settings(&pool.labels, &pool.taints, false)),
         ..with_revision_and_requirements(
-            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts),
+            &Template::from_cluster_document(document, &of_nodes, pool.on_vm_hosts)
+                .with_override(HEALTH_CHECK_OVERRIDE, pool.health_check_override.as_deref())
+                .with_override(KUBEADM_OVERRIDE, pool.kubeadm_override.as_deref()),
             PoolSpec::new(pool.name.clone(), PoolRole::Worker, pool.initial_size()),
             &of_nodes,
         )

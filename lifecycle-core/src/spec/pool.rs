@@ -2,6 +2,7 @@
 
 use super::MachineConditions;
 use super::machine_pools::IN_MEMORY_DEPLOY_MIN_MIB;
+use super::pool_overrides::read_override;
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::prelude::*;
@@ -204,6 +205,11 @@ pub struct ControlPlaneDocument {
     )]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
+    /// YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+    /// you omit this field, Palette keeps its value.
+    #[read(with = read_override)]
+    pub health_check_override: Option<String>,
 }
 
 /// One entry of `workers` in a cluster document: a pool of identically configured worker nodes.
@@ -288,6 +294,17 @@ pub struct WorkerPoolDocument {
     /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,
+    /// YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
+    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
+    /// you omit this field, Palette keeps its value.
+    #[read(with = read_override)]
+    pub health_check_override: Option<String>,
+    /// YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
+    /// and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
+    /// If you omit this field, Palette keeps its value.
+    #[read(with = read_override)]
+    #[sensitive]
+    pub kubeadm_override: Option<String>,
 }
 
 impl WorkerPoolDocument {
@@ -350,7 +367,12 @@ fn reject_other_memory_units(f: &mut Fields<'_, '_>) {
 }
 
 fn check_control_plane_fields(f: &mut Fields<'_, '_>) {
-    for name in ["max_parallel", "node_repave_interval_s", "skip_update"] {
+    for name in [
+        "kubeadm_override",
+        "max_parallel",
+        "node_repave_interval_s",
+        "skip_update",
+    ] {
         let message = format!("`{name}` is allowed only in worker pools");
         let hint = "remove it from the control plane";
         f.reject_field(name, &message, hint);

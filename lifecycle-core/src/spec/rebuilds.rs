@@ -6,6 +6,7 @@ use super::fields::{CLUSTER_FIELDS, Replaces};
 use super::normalize::{
     is_synchronised, pack_values, pack_values_for_revision, ssh_key, worker_pack_values,
 };
+use super::pool_overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, normalize_override};
 use super::tree::push_pointer_token;
 use super::{ClusterDocument, VIRTUAL_DISK_GB};
 use crate::prelude::*;
@@ -166,6 +167,8 @@ fn changes_that_replace_nodes(
         match field {
             // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
             "/skip_update" => {}
+            // Palette keeps an override that the document omits.
+            HEALTH_CHECK_OVERRIDE | KUBEADM_OVERRIDE if wanted.is_null() => {}
             "/machines/availability_zones" if by == ManagedBy::Engine => {
                 if removes_allowed_zones(&now, &wanted) {
                     found.push(field.to_owned());
@@ -224,6 +227,9 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
                 (!has_no_effect).then_some(pack)
             });
             sorted_unique_array(packs.collect())
+        }
+        (HEALTH_CHECK_OVERRIDE | KUBEADM_OVERRIDE, Value::String(text)) => {
+            normalize_override(&text).into()
         }
         ("/labels", Value::Object(labels)) => {
             let labels = labels.into_iter();

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::fields::{CLUSTER_FIELDS, Field, Replaces};
 use super::normalize::{pack_values_for_revision, ssh_key};
+use super::pool_overrides::normalize_override;
 use super::{ClusterDocument, ClusterProfile, GatewayDocument, MachineRequirements};
 use crate::prelude::*;
 use crate::{ManagedBy, Rev, Taint, Version, canonical_json};
@@ -90,6 +91,13 @@ impl Template {
             on_vm_hosts: false,
             others: BTreeMap::new(),
         }
+    }
+
+    /// Adds one of a pool's overrides. Without one, the pool keeps the revision that earlier releases have stored.
+    pub(super) fn with_override(mut self, field: &'static str, text: Option<&str>) -> Self {
+        let text = text.map(normalize_override).filter(|text| !text.is_empty());
+        self.others.extend(text.map(|text| (field, text.into())));
+        self
     }
 
     pub(super) fn revision(&self) -> Rev {

@@ -2,7 +2,7 @@
 //! hints: a document does not accept Terraform's names.
 
 /// Terraform's name, and the path of the field from the mapping in which Terraform has it.
-const FIELDS: [(&str, &str); 43] = [
+const FIELDS: [(&str, &str); 45] = [
     ("additional_annotations", "annotations"),
     ("additional_labels", "labels"),
     ("allocate_params", "machines"),
@@ -38,6 +38,11 @@ const FIELDS: [(&str, &str); 43] = [
         "features.machine_management.patch_on_boot",
     ),
     ("os_patch_schedule", "features.machine_management.schedule"),
+    (
+        "override_health_check_configuration",
+        "health_check_override",
+    ),
+    ("override_kubeadm_configuration", "kubeadm_override"),
     ("pack", "packs"),
     ("penetration_scan_schedule", "kube_hunter.schedule"),
     ("placement", "machines.resource_pool"),

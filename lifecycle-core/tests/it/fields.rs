@@ -43,6 +43,7 @@ fn different_value(field: &str, value: &Value) -> Value {
         ("maas_url", _) => json!("http://10.77.0.2:5240/MAAS"),
         ("time_zone", _) => json!("Europe/Berlin"),
         ("annotations", _) => json!({"lab.test/owner": "shop"}),
+        ("health_check_override" | "kubeadm_override", _) => json!("key: value\n"),
         ("role_kind", _) => json!("Role"),
         ("kind", _) => json!("Group"),
         ("vip", _) => json!("10.77.0.1"),

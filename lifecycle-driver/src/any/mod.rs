@@ -37,8 +37,8 @@ use crate::plan::steps;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::reconcile::Supervisor;
 use crate::{
-    ApplyOptions, ClusterFile, ClusterPreview, DeletionPreview, Driver, Operation, Preflight,
-    ReplaceOptions, ReplacedNodes, SavedPlan, Status, WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterFile, ClusterPreview, DeletionPreview, Driver, Operation,
+    Preflight, ReplaceOptions, ReplacedNodes, SavedPlan, Status, WatchOptions,
 };
 
 /// A driver of any kind.
@@ -467,6 +467,32 @@ impl AnyDriver {
     /// whose documents are not stored on any server.
     pub async fn describe(&self, cluster: &str) -> Result<ClusterDocument, Error> {
         with_cluster_driver!(self, driver => driver.describe(cluster).await)
+    }
+
+    /// Returns what [`AnyDriver::scale`] would do. Changes nothing.
+    ///
+    /// # Errors
+    /// Errors of the cluster driver, and [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools.
+    pub async fn preview_scale(
+        &self,
+        cluster: &str,
+        pool: Option<&str>,
+        size: u32,
+    ) -> Result<ClusterPreview, Error> {
+        with_cluster_driver!(self, driver => driver.preview_scale(cluster, pool, size).await)
+    }
+
+    /// Sets the size of a worker pool of the named cluster.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools. The operation returns all later errors.
+    pub fn scale(
+        &self,
+        cluster: &str,
+        pool: Option<&str>,
+        size: u32,
+    ) -> Result<Operation<AppliedCluster>, Error> {
+        with_cluster_driver!(self, driver => Ok(driver.scale(cluster, pool, size)))
     }
 
     /// Returns what [`AnyDriver::replace`] would do. Changes nothing.

@@ -79,6 +79,12 @@ impl AnyPreview {
         }
     }
 
+    /// Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        crate::plan::markdown::to_markdown(&[self.view(false)], &[])
+    }
+
     /// Returns whether the document can be applied.
     #[must_use]
     pub fn feasible(&self) -> bool {

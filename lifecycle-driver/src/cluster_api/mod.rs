@@ -26,6 +26,7 @@ mod reconciler;
 mod releases;
 mod replace;
 mod rollout_stages;
+mod scale;
 mod scaling;
 mod settings;
 mod stall_detection;
@@ -233,6 +234,30 @@ impl ClusterApiDriver {
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
         reconciler::start_apply(&self.context, document.into(), options.clone())
+    }
+
+    /// Returns the plan for [`scale`](Self::scale), without changing anything.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the pool is unknown or autoscaled, and the errors of
+    /// [`describe`](Self::describe).
+    pub fn preview_scale<'a>(
+        &'a self,
+        cluster: &'a str,
+        pool: Option<&'a str>,
+        size: u32,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(scale::preview_scale(&self.context, cluster, pool, size))
+    }
+
+    /// Sets the size of a worker pool, and waits until its nodes are ready. Changes nothing else.
+    ///
+    /// `pool` is optional if the cluster has only one worker pool.
+    ///
+    /// # Errors
+    /// The errors of [`preview_scale`](Self::preview_scale) and [`apply`](Self::apply).
+    pub fn scale(&self, cluster: &str, pool: Option<&str>, size: u32) -> Operation<AppliedCluster> {
+        scale::start_scale(&self.context, cluster, pool, size)
     }
 
     /// Returns the plan for [`replace`](Self::replace), without changing anything.

@@ -439,7 +439,7 @@ pub(super) fn start_apply(
     })
 }
 
-async fn apply_document(
+pub(super) async fn apply_document(
     ctx: &Context,
     source: DocumentRef<'_>,
     options: &ApplyOptions,

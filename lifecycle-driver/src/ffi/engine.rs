@@ -14,6 +14,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::documents::{DocumentArg, to_json};
+use super::markdown::format_preview;
 use super::queries::only_reads;
 use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
@@ -27,13 +28,14 @@ use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 use std::path::PathBuf;
 
 /// The JSON names of the `#[sensitive]` fields of documents and options, for Python's `repr` and Node's `inspect`.
-const SENSITIVE_FIELDS: [&str; 13] = [
+const SENSITIVE_FIELDS: [&str; 14] = [
     "append",
     "appends",
     "content",
     "default_value",
     "http_proxy",
     "https_proxy",
+    "kubeadm_override",
     "parameters",
     "patch",
     "patches",
@@ -145,6 +147,10 @@ pub fn call_engine(
             let path: PathBuf = args.required("path")?;
             to_json(&save_preview(&args.required("preview")?, &path)?)
         }
+        "to_markdown" => to_json(&format_preview(
+            &args.required::<String>("kind")?,
+            &args.required("preview")?,
+        )?),
         "ClusterPreview.has_changes" => {
             to_json(&args.required::<ClusterPreview>("preview")?.has_changes())
         }

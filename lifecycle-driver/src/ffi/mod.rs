@@ -3,6 +3,7 @@
 mod argument;
 mod documents;
 mod engine;
+mod markdown;
 mod operations;
 mod queries;
 mod selection;
@@ -53,8 +54,8 @@ impl AnyDriver {
     ///
     /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
     /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`,
-    /// `scale` (name, pool, size), `resize_gateway` (name, size)
-    /// and `install_gateway` (document, manifest path). Both cluster drivers have `replace` (name, options).
+    /// `resize_gateway` (name, size) and `install_gateway` (document, manifest path). Both cluster drivers have
+    /// `replace` (name, options) and `scale` (name, pool, size).
     /// Machine pools also have `watch` (document or path).
     ///
     /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
@@ -91,9 +92,9 @@ impl AnyDriver {
     /// | Palette, Cluster API | `preview_replace` | name, options |
     /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
-    /// | Palette | `preview_scale` | name, pool or `null`, size |
+    /// | Palette, Cluster API | `preview_scale` | name, pool or `null`, size |
     /// | Palette | `preview_resize_gateway` | name, size |
-    /// | Palette | `gateway_status` | name |
+    /// | Palette | `gateway_status`, `describe_gateway` | name |
     /// | Palette | `read_back` | list of resources |
     /// | Palette | `preview_delete_gateway`, `preview_upgrade_gateway`, `describe_with_patches`, `describe_profile` | name |
     /// | Palette | `gateway_question` | answers so far |

@@ -26,10 +26,10 @@ enum OperationRequest {
     // Draining workers needs the document, not only the name.
     Delete(Target),
     Replace(Target, ReplaceOptions),
+    Scale(Target, Option<String>, u32),
     // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
-    Scale(Target, Option<String>, u32),
     ResizeGateway(Target, u32),
     DeleteGateway(Target),
     UpgradeGateway(Target, ApplyOptions),
@@ -212,10 +212,7 @@ fn dispatch(
         }
         OperationRequest::Scale(target, pool, size) => {
             let Resolved { name, driver } = target.resolve(driver)?;
-            driver
-                .palette(call_name)?
-                .scale(&name, pool.as_deref(), size)
-                .into_json()
+            driver.scale(&name, pool.as_deref(), size)?.into_json()
         }
         OperationRequest::ResizeGateway(target, size) => {
             let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;

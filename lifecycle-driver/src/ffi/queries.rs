@@ -25,6 +25,7 @@ enum Query {
     Describe(Target),
     Kubeconfig(Target),
     PreviewReplace(Target, ReplaceOptions),
+    PreviewScale(Target, Option<String>, u32),
     MachineHolders,
     BeginMaintenance(MachineSet),
     EndMaintenance(MachineSet),
@@ -38,9 +39,9 @@ enum Query {
     PreflightGateway(DocumentArg),
     PreviewDeleteGateway(Target),
     PreviewUpgradeGateway(Target),
-    PreviewScale(Target, Option<String>, u32),
     PreviewResizeGateway(Target, u32),
     GatewayStatus(Target),
+    DescribeGateway(Target),
     GatewayQuestion(GatewayAnswers),
     VendorInstallers(DocumentArg),
     // Machine pools, or the workers of a cluster.
@@ -171,12 +172,7 @@ pub(super) async fn run_query(
         }
         Query::PreviewScale(target, pool, size) => {
             let Resolved { name, driver } = target.resolve(driver)?;
-            to_json(
-                &driver
-                    .palette(&call_name)?
-                    .preview_scale(&name, pool.as_deref(), size)
-                    .await?,
-            )
+            to_json(&driver.preview_scale(&name, pool.as_deref(), size).await?)
         }
         Query::PreviewResizeGateway(target, size) => {
             let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
@@ -190,6 +186,10 @@ pub(super) async fn run_query(
         Query::GatewayStatus(target) => {
             let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
             to_json(&driver.palette(&call_name)?.gateway_status(&name).await?)
+        }
+        Query::DescribeGateway(target) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            to_json(&driver.palette(&call_name)?.describe_gateway(&name).await?)
         }
         Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
         Query::VendorInstallers(source) => {

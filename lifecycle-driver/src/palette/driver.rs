@@ -618,6 +618,24 @@ impl Driver {
         Box::pin(fetch_gateway_status(&self.context, name))
     }
 
+    /// Exports an installed gateway as a document. Applying the document changes nothing.
+    ///
+    /// The document refers to environment variables for its secrets. It lacks the settings that only the vendor's
+    /// installer uses, such as `image_registry`.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if
+    /// Palette manages no nodes for the gateway, or any client error.
+    pub fn describe_gateway<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<GatewayDocument, Error>> {
+        Box::pin(super::gateway::describe::export_gateway(
+            &self.context,
+            name,
+        ))
+    }
+
     /// Lists every allocated or deployed machine with what holds it, according to MAAS and Palette. Changes nothing.
     ///
     /// # Errors

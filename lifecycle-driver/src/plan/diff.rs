@@ -5,12 +5,13 @@ use std::{fmt, slice};
 
 use call_definitions::data;
 use lifecycle_core::Code;
-use lifecycle_core::spec::CLUSTER_FIELDS;
+use lifecycle_core::spec::{CLUSTER_FIELDS, fingerprint};
 use sdk_transport::{Error, write_escaped};
 use serde_json::Value;
 
 use super::format_count;
 use super::line::LineKind;
+use super::overrides::{describe_override_change, is_blank, is_override_path, is_same_override};
 use super::pointer::{escape_pointer, unescape_pointer};
 use super::render::PlanView;
 use super::text::with_remarks;
@@ -232,7 +233,12 @@ pub(crate) struct FieldDiff {
 /// Compares two documents. A document omits its defaults, so absent, empty and `false` are equal, except in labels and
 /// annotations.
 pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
-    diff_values(now, wanted, is_omitted_default)
+    let mut diffs = diff_values(now, wanted, is_omitted_default);
+    diffs.retain(|diff| {
+        diff.overrides()
+            .is_none_or(|[old, new]| !is_same_override(old, new))
+    });
+    diffs
 }
 
 /// Returns all fields that differ. `means_absent` says whether the value at a JSON pointer equals an absent field.
@@ -328,7 +334,40 @@ impl FieldDiff {
         unescape_pointer(self.path.trim_start_matches('/'))
     }
 
+    /// Returns the current and the desired text, if the field is an override.
+    pub(crate) fn overrides(&self) -> Option<[&str; 2]> {
+        let texts = [&self.current, &self.desired].map(|value| value.as_str().unwrap_or_default());
+        is_override_path(&self.path).then_some(texts)
+    }
+
+    /// Returns a copy that a record may hold: it has the fingerprint of an override in place of its text.
+    pub(crate) fn without_secrets(&self) -> Self {
+        let Some(texts) = self.overrides() else {
+            return self.clone();
+        };
+        let [current, desired] =
+            texts.map(|text| (!is_blank(text)).then(|| fingerprint(&text)).into());
+        Self {
+            path: self.path.clone(),
+            current,
+            desired,
+        }
+    }
+
     fn format_old_and_new(&self) -> (String, String) {
+        if let Some(texts) = self.overrides() {
+            return texts
+                .map(|text| {
+                    if is_blank(text) {
+                        "none"
+                    } else {
+                        "(YAML text)"
+                    }
+                    .to_owned()
+                })
+                .into();
+        }
+
         // Defaults that a document omits.
         let default = match self.path.rsplit('/').next() {
             Some("arch") => "amd64",
@@ -347,6 +386,10 @@ impl FieldDiff {
 
     /// Formats the change as `2 → 3`. For lists, omits the unchanged items if some are replaced or the list is long.
     pub(crate) fn describe_change(&self) -> String {
+        if let Some([old, new]) = self.overrides() {
+            return describe_override_change(old, new);
+        }
+
         let (now, wanted) = self.format_old_and_new();
         let (Value::Array(before), Value::Array(after)) = (&self.current, &self.desired) else {
             return format!("{} → {}", elide_middle(&now), elide_middle(&wanted));

@@ -3,6 +3,7 @@
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 
+use super::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE};
 use crate::Problem;
 
 /// A field that a document omits.
@@ -47,33 +48,48 @@ impl<'a> KeptField<'a> {
             "to revoke the roles, set `role_bindings: []`",
         );
 
+        add(
+            document.pause_agent_upgrades.is_none(),
+            "",
+            None,
+            "pause_agent_upgrades",
+            "to resume the upgrades, set `pause_agent_upgrades: false`",
+        );
+
         let annotations_hint = "list them in `annotations`, or remove them with `annotations: {}`";
         let bounds_hint =
             "to turn autoscaling off, set `min_size` and `max_size` to the pool's `size`";
+        let override_hint =
+            "copy the field from `describe`, or set it to \"\" to remove the override";
         let pool = &document.control_plane;
-        add(
-            pool.annotations.is_none(),
-            "/control_plane",
-            Some(&*pool.name),
-            "annotations",
-            annotations_hint,
-        );
+        for (is_omitted, key, hint) in [
+            (pool.annotations.is_none(), "annotations", annotations_hint),
+            (
+                pool.health_check_override.is_none(),
+                HEALTH_CHECK_OVERRIDE,
+                override_hint,
+            ),
+        ] {
+            add(is_omitted, "/control_plane", Some(&*pool.name), key, hint);
+        }
         for (index, pool) in document.workers.iter().enumerate() {
             let parent = format!("/workers/{index}");
-            add(
-                pool.annotations.is_none(),
-                &parent,
-                Some(&*pool.name),
-                "annotations",
-                annotations_hint,
-            );
-            add(
-                pool.max_size.is_none(),
-                &parent,
-                Some(&*pool.name),
-                "max_size",
-                bounds_hint,
-            );
+            for (is_omitted, key, hint) in [
+                (pool.annotations.is_none(), "annotations", annotations_hint),
+                (pool.max_size.is_none(), "max_size", bounds_hint),
+                (
+                    pool.health_check_override.is_none(),
+                    HEALTH_CHECK_OVERRIDE,
+                    override_hint,
+                ),
+                (
+                    pool.kubeadm_override.is_none(),
+                    KUBEADM_OVERRIDE,
+                    override_hint,
+                ),
+            ] {
+                add(is_omitted, &parent, Some(&*pool.name), key, hint);
+            }
         }
         fields
     }

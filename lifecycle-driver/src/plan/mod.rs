@@ -10,6 +10,8 @@ pub(crate) mod endpoints;
 pub(crate) mod kept_fields;
 pub(crate) mod line;
 pub(crate) mod loss_limit;
+pub(crate) mod markdown;
+pub(crate) mod overrides;
 pub(crate) mod pace;
 pub(crate) mod pinned_versions;
 pub(crate) mod planned_vs_actual;
@@ -24,6 +26,7 @@ pub(crate) mod settings;
 mod shortened;
 pub(crate) mod steps;
 pub(crate) mod text;
+mod wrapping;
 
 use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};
 use sdk_transport::clock::Hold;

@@ -490,9 +490,17 @@ impl fmt::Display for PlanView {
     }
 }
 
-/// Implements `Display` for a preview through its `view` method.
+/// Implements `Display` and `to_markdown` for a preview through its `view` method.
 macro_rules! display_as_plan {
     ($preview:ty) => {
+        impl $preview {
+            /// Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one.
+            #[must_use]
+            pub fn to_markdown(&self) -> String {
+                $crate::plan::markdown::to_markdown(&[self.view(false)], &[])
+            }
+        }
+
         /// Shows the target, the changes, the problems and the totals. `{:#}` adds details and shortens no list.
         impl std::fmt::Display for $preview {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {

@@ -22,7 +22,7 @@ pub struct ReplaceOptions {
     pub pool: Option<String>,
     /// The reason for marking each node's machine Broken in MAAS, so that it is not allocated again.
     ///
-    /// This needs a MAAS administrator's key, a spare machine for each node, and a node pool that names a resource pool.
+    /// This needs a MAAS admin API key, a spare machine for each node, and a node pool that names a resource pool.
     pub keep_out: Option<String>,
     /// Approve the replacement. A saved plan approves it too.
     pub approve_repave: bool,

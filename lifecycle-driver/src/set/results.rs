@@ -172,24 +172,36 @@ impl SetPreview {
     pub fn save(&self, path: impl AsRef<Path>) -> Result<(), Error> {
         save_preview(&json!(self), path.as_ref())
     }
-}
 
-/// Shows the plan of each document, and their totals. `{:#}` adds details and shortens no list.
-impl fmt::Display for SetPreview {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let views: Vec<PlanView> = self
-            .documents
-            .iter()
-            .map(|document| document.view(f.alternate()))
-            .collect();
+    /// Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one.
+    #[must_use]
+    pub fn to_markdown(&self) -> String {
+        match self.views_and_totals(false) {
+            (views, _) if views.is_empty() => "**Plan:** no changes.\n".to_owned(),
+            (views, totals) => crate::plan::markdown::to_markdown(&views, &totals),
+        }
+    }
+
+    fn views_and_totals(&self, shows_all: bool) -> (Vec<PlanView>, Vec<crate::Line>) {
+        let documents = self.documents.iter();
+        let views: Vec<PlanView> = documents.map(|document| document.view(shows_all)).collect();
         let estimate = RunEstimate {
             duration_s: [self.duration_p50_s, self.duration_p90_s],
             most_at_once: self.most_at_once,
             canaries: self.canaries.clone(),
             starts_s: Vec::new(),
         };
-        let totals = PlanView::totals_of_set(&views, 0, Some(&estimate)).into_iter();
+        let totals = PlanView::totals_of_set(&views, 0, Some(&estimate));
+        (views, totals)
+    }
+}
+
+/// Shows the plan of each document, and their totals. `{:#}` adds details and shortens no list.
+impl fmt::Display for SetPreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (views, totals) = self.views_and_totals(f.alternate());
         let totals: String = totals
+            .iter()
             .map(|line| format!("{}{}{}\n", line.label, line.columns, line.text))
             .collect();
 

@@ -20,6 +20,7 @@ const FILE_HEADER: &str = "\
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Mapping
 from datetime import timedelta
@@ -70,6 +71,12 @@ const SAVE_METHOD: &str = r#"
                 An earlier plan in the file is removed even then.
         """
         _native.call_engine("save_plan", {"preview": self, "path": path})
+"#;
+
+const MARKDOWN_METHOD: &str = r#"
+    def to_markdown(self) -> str:
+        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
+        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
 "#;
 
 const PLAN_METHODS: &str = r#"
@@ -324,7 +331,7 @@ fn render_result_class(
     of: &str,
     fields: &[(&Field, String)],
 ) -> String {
-    let methods = match name {
+    let mut methods = match name {
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
             document_constructors(fields)
         }
@@ -343,6 +350,9 @@ fn render_result_class(
         "CapacityReport" => truth_method("`enough`", "self.enough"),
         _ => String::new(),
     };
+    if crate::engine_typescript::is_preview(name) {
+        methods += MARKDOWN_METHOD;
+    }
 
     let fields = fields.iter().map(|(field, kind)| {
         let name = attribute_name(field);

@@ -29,6 +29,15 @@ const SAVE_METHOD: &str = "
    */
   save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;";
 
+const MARKDOWN_METHOD: &str = "
+  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
+  toMarkdown(): string;";
+
+/// Returns whether a type is one of the driver's previews, which all have a form in Markdown.
+pub(crate) fn is_preview(name: &str) -> bool {
+    WORDED.contains(&name) && name.ends_with("Preview")
+}
+
 const SAVABLE_TYPES: [&str; 6] = [
     "ClusterPreview",
     "DeletionPreview",
@@ -79,9 +88,14 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         } else {
             ""
         };
+        let markdown = if is_preview(name) {
+            MARKDOWN_METHOD
+        } else {
+            ""
+        };
         let declared = declared.replacen(
             "\n}",
-            &format!("{}{save}\n}}", computed_properties(name)),
+            &format!("{}{save}{markdown}\n}}", computed_properties(name)),
             1,
         );
         text.push_str(&if WORDED.contains(&name.as_str()) {

@@ -234,7 +234,15 @@ const CLUSTER_API: SupportTable = &[
         Other("Ignored, with a warning. List the Kubernetes manifests in `addons` instead."),
     ),
     (
-        "/time_zone /cloud_account/maas_url POOL/annotations",
+        "POOL/health_check_override",
+        Other("Not supported. Use `max_unhealthy`, or edit the exported MachineHealthCheck."),
+    ),
+    (
+        "/workers/*/kubeadm_override",
+        Other("Not supported. Edit the pool's KubeadmConfigTemplate in the exported manifests."),
+    ),
+    (
+        "/time_zone /pause_agent_upgrades /cloud_account/maas_url POOL/annotations",
         IGNORED,
     ),
     (

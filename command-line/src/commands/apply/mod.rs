@@ -80,9 +80,6 @@ pub(crate) struct ApplyArguments {
     listen: Option<SocketAddr>,
     #[command(flatten)]
     hooks: HookArgs,
-    /// Whether the document was generated from a running cluster, so that its line numbers mean nothing to the user.
-    #[arg(skip)]
-    is_generated: bool,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -179,21 +176,6 @@ pub(crate) async fn apply_documents(
 }
 
 impl ApplyArguments {
-    /// Returns the arguments for applying a document that was generated from a running cluster.
-    pub(crate) fn for_generated_document(
-        yes: bool,
-        timeout: Option<Duration>,
-        backend: BackendArgs,
-    ) -> Self {
-        Self {
-            yes,
-            timeout,
-            backend,
-            is_generated: true,
-            ..Self::default()
-        }
-    }
-
     /// Rejects options that would have no effect.
     fn reject_options_without_effect(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [

@@ -220,16 +220,8 @@ impl<'a> Review<'a> {
             .await?;
             // The prompt asks for this approval too.
             view.needs_approval &= !arguments.approve_repave && (arguments.yes || !can_prompt());
-            if arguments.is_generated {
-                for problem in view.problems_mut() {
-                    problem.position = None;
-                    problem.set_file("");
-                }
-                view.needs_approval = false;
-            } else {
-                log_document_warnings(document, view.problems_mut());
-                warnings.extend_from_slice(&document.warnings);
-            }
+            log_document_warnings(document, view.problems_mut());
+            warnings.extend_from_slice(&document.warnings);
 
             omit_need_for_maas(&mut view);
             log_plan(&view);

@@ -17,6 +17,7 @@ use crate::palette::counted;
 use crate::palette::execute::profiles::{confirm_records, published_copy};
 use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::Approval;
+use crate::palette::execute::sections::send_agent_upgrades;
 use crate::palette::observe::cluster::{find_cluster, find_gateway};
 use crate::palette::observe::inventory::{PaletteInventory, list_cloud_accounts};
 use crate::palette::observe::project::find_cluster_and_project;
@@ -519,6 +520,12 @@ async fn send_create_cluster(
     ));
 
     wait_until_readable(context, &uid).await;
+    // The create request has no field for this setting.
+    send_agent_upgrades(
+        &context.palette.cluster(&uid),
+        document.pause_agent_upgrades,
+    )
+    .await?;
     if let Ok(profiles) = &inventory.profiles {
         confirm_records(&context.palette.cluster(&uid), profiles, report).await?;
     }

@@ -29,6 +29,7 @@ use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::node_pool_spec::build_skeleton_pool;
 use crate::palette::store::node_pool_spec::settings_without_field;
 use crate::palette::store::profiles::ObservedProfiles;
+use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE};
 use crate::{Problem, Status};
 
 pub(crate) async fn export_document(
@@ -70,7 +71,7 @@ pub(crate) async fn export_document(
     for profile in &profiles {
         warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
     }
-    for warning in [warnings, omitted_settings(&stored)].concat() {
+    for warning in [warnings, omitted_settings(&stored, context.clock.now())].concat() {
         warn(&warning);
     }
 
@@ -79,7 +80,7 @@ pub(crate) async fn export_document(
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
-/// Adds the time zone, namespaces and role bindings. Returns warnings about those that cannot be read, which is
+/// Adds the settings that Palette keeps if a document omits them. Returns warnings about unreadable ones, which are
 /// harmless, because applying a document without these fields changes nothing.
 async fn export_cluster_settings(
     context: &Context,
@@ -87,6 +88,7 @@ async fn export_cluster_settings(
     document: &mut ClusterDocument,
 ) -> Result<Vec<String>, Error> {
     document.time_zone = Some(stored.settings.timezone.clone()).filter(|zone| !zone.is_empty());
+    document.pause_agent_upgrades = stored.are_agent_upgrades_paused.then_some(true);
 
     let mut warnings = Vec::new();
     let unreadable =
@@ -119,6 +121,8 @@ pub(crate) async fn export_cluster_api_document(
         ));
     }
 
+    remove_palette_overrides(&mut document);
+
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     document.kubernetes_version = stored.kubernetes_version();
@@ -135,6 +139,32 @@ pub(crate) async fn export_cluster_api_document(
     }
 
     Ok(document)
+}
+
+fn remove_palette_overrides(document: &mut ClusterDocument) {
+    document.pause_agent_upgrades = None;
+    let remove = |pool: &str, field: &str, text: &mut Option<String>| {
+        if text.take().is_some() {
+            warn(&format!(
+                "the document omits `{field}` of pool \"{pool}\", which only Palette supports"
+            ));
+        }
+    };
+
+    let pool = &mut document.control_plane;
+    remove(
+        &pool.name,
+        HEALTH_CHECK_OVERRIDE,
+        &mut pool.health_check_override,
+    );
+    for pool in &mut document.workers {
+        remove(
+            &pool.name,
+            HEALTH_CHECK_OVERRIDE,
+            &mut pool.health_check_override,
+        );
+        remove(&pool.name, KUBEADM_OVERRIDE, &mut pool.kubeadm_override);
+    }
 }
 
 pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Status, Error> {
@@ -158,7 +188,7 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
 }
 
 /// Returns warnings about the cluster's settings for which a document has no field.
-fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
+fn omitted_settings(stored: &StoredCluster, now: jiff::Timestamp) -> Vec<String> {
     let settings = &stored.settings;
     let mut omitted = Vec::new();
     let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
@@ -176,6 +206,10 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
         }
     };
 
+    let host = settings.host_cluster.as_ref();
+    let patch_time = settings
+        .os_patch_config()
+        .and_then(|config| config.once_after);
     add(
         "the cluster",
         &[
@@ -191,6 +225,19 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
             (
                 settings.update_worker_pools_in_parallel,
                 "parallel pool updates",
+            ),
+            (stored.has_location, "location"),
+            (
+                host.is_some_and(|host| host.is_host_cluster),
+                "host configuration",
+            ),
+            (
+                patch_time.is_some_and(|time| time > now),
+                "one-time OS patch",
+            ),
+            (
+                !settings.control_plane_health_check_timeout.is_empty(),
+                "control-plane health check timeout",
             ),
             (stored.config.static_ip, "static IP addresses"),
             (
@@ -227,7 +274,7 @@ fn build_skeleton_document(
     Ok(cluster_of(&fields, &Positions::default())?)
 }
 
-fn remove_empty_values(value: Value) -> Value {
+pub(crate) fn remove_empty_values(value: Value) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields

@@ -3,7 +3,6 @@
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{PreviewOptions, preview};
-use palette_client::rollout::autoscaling_bounds;
 use sdk_transport::Error;
 
 use super::create::plan_creation;
@@ -22,6 +21,7 @@ use crate::palette::plan::update::{blockers_with_source_positions, build_update_
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::node_pool_spec::has_kept_value;
 use crate::plan::kept_fields::KeptField;
 use crate::plan::preview::workload_downtime_s;
 use crate::remaining::WorkKind;
@@ -154,8 +154,8 @@ fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<P
                 .resources
                 .iter()
                 .any(|resources| !resources.namespaces.is_empty()),
-            ("annotations", Some(pool)) => !pool.additional_annotations.is_empty(),
-            ("max_size", Some(pool)) => autoscaling_bounds(pool).is_some(),
+            (key, Some(pool)) => has_kept_value(pool, key),
+            // A project or the tenant can pause the agent upgrades of all its clusters, so that setting gets no warning.
             _ => false,
         };
     let fields = KeptField::omitted_by(source.document);

@@ -1,7 +1,7 @@
 //! Sends the request for each changed section of a document.
 
 use lifecycle_core::spec::ScanPolicy as ScanDocument;
-use palette_client::RbacsOptions;
+use palette_client::{ClusterHandle, ComponentUpgrades, RbacsOptions};
 use sdk_transport::Error;
 
 use super::node_pools::upsert_pool;
@@ -30,6 +30,12 @@ pub(crate) async fn send_update_request(
         }
         UpdateRequest::Access => send_ssh_and_ntp_update(sender).await,
         UpdateRequest::TimeZone => send_time_zone_update(sender).await,
+        UpdateRequest::AgentUpgrades => {
+            sender
+                .announce_update("the setting for agent upgrades")
+                .await?;
+            send_agent_upgrades(&sender.cluster(), sender.document.pause_agent_upgrades).await
+        }
         UpdateRequest::Namespaces(names) => Box::pin(send_namespaces(sender, names)).await,
         UpdateRequest::RoleBindings(changes) => Box::pin(send_role_bindings(sender, changes)).await,
         UpdateRequest::Pool(pool) => upsert_pool(sender, pool).await,
@@ -50,6 +56,18 @@ async fn send_time_zone_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     };
     sender.announce_update("the time zone").await?;
     sender.cluster().set_timezone(zone).await
+}
+
+pub(crate) async fn send_agent_upgrades(
+    cluster: &ClusterHandle,
+    are_paused: Option<bool>,
+) -> Result<(), Error> {
+    let upgrades = match are_paused {
+        Some(true) => ComponentUpgrades::Locked,
+        Some(false) => ComponentUpgrades::Unlocked,
+        None => return Ok(()),
+    };
+    cluster.set_component_upgrades(upgrades).await
 }
 
 async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {

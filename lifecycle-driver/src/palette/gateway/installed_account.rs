@@ -67,7 +67,7 @@ pub(super) async fn check_installed_account(
 }
 
 /// Palette does not return the setting, but only a shared account is visible in a project.
-async fn is_shared(context: &Context, account: &CloudAccount) -> Option<bool> {
+pub(super) async fn is_shared(context: &Context, account: &CloudAccount) -> Option<bool> {
     let project = match context.palette.former_project() {
         Some(project) => project,
         None => select_project_for_new_cluster(context).await.ok()?.palette,

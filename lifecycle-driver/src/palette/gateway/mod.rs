@@ -2,6 +2,7 @@
 
 mod bootstrap;
 pub(super) mod delete;
+pub(super) mod describe;
 pub(super) mod install;
 mod installed_account;
 mod network;

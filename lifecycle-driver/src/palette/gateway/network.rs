@@ -1,7 +1,7 @@
 //! The pack values that give a gateway its ranges and its proxy.
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::{GatewayDocument, Proxy};
+use lifecycle_core::spec::{GatewayDocument, Proxy, SecretSource};
 use palette_client::{Client, Pack, PackOptions};
 use sdk_transport::{Error, Suggestion, message};
 
@@ -11,7 +11,8 @@ use crate::palette::observe::inventory::list_gateways;
 use crate::palette::plan::profiles::compare::pack_request;
 use crate::palette::store::cluster::{StoredCluster, build_warning};
 use crate::palette::store::packs::{
-    cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
+    cidr_pack_values, find_nested_values_by_key, has_yaml_key_line, parse_yaml_or_null,
+    published_packs, replace_yaml_value_lines,
 };
 
 const PROXY_KEYS: [&str; 3] = ["httpProxy", "httpsProxy", "noProxy"];
@@ -139,6 +140,46 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
         "no action is needed: if it cannot be set, `apply` fails before it deploys a machine";
     problems.push(build_warning(Code::Unsupported, "/proxy", message, hint));
     problems
+}
+
+/// Returns the proxy in an installed gateway's packs. A password becomes a reference to an environment variable.
+pub(super) fn read_installed_proxy(stored: &StoredCluster) -> Option<Proxy> {
+    let trees: Vec<_> = stored
+        .packs()
+        .map(|pack| parse_yaml_or_null(&pack.values))
+        .collect();
+    let [http, https, no_proxy] = PROXY_KEYS.map(|key| {
+        let values = trees
+            .iter()
+            .flat_map(|tree| find_nested_values_by_key(tree, key));
+        values
+            .filter_map(|value| value.as_str())
+            .find(|text| !text.is_empty())
+    });
+
+    let mut user = None;
+    let [http, https] = [http?, https?].map(|url| {
+        let Some((start, host)) = url.rsplit_once('@') else {
+            return url.to_owned();
+        };
+        let (scheme, credentials) = start.split_once("://").unwrap_or(("http", start));
+        let name = credentials.split(':').next().unwrap_or_default();
+        user = Some(
+            percent_encoding::percent_decode_str(name)
+                .decode_utf8_lossy()
+                .into_owned(),
+        );
+        format!("{scheme}://{host}")
+    });
+    let hosts = no_proxy.into_iter().flat_map(|list| list.split(','));
+    Some(Proxy {
+        no_proxy: hosts.map(|host| host.trim().to_owned()).collect(),
+        password: user
+            .is_some()
+            .then(|| SecretSource::Env("PROXY_PASSWORD".to_owned())),
+        user,
+        ..Proxy::new(http, https)
+    })
 }
 
 /// Warns if an installed gateway does not have the document's proxy.

@@ -10,6 +10,7 @@ use crate::guarded_requests::read_path;
 use crate::palette::context::Context;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::store::added_bindings::AddedBindings;
+use crate::palette::store::cluster::AGENT_LOCK_ANNOTATION;
 use crate::palette::store::cluster::{
     APPROVAL_ANNOTATION, ClusterState, StoredCluster, Variable, build_warning,
     format_cluster_state, string_or_empty,
@@ -129,6 +130,13 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
 
     Ok(StoredCluster {
         rollout: RolloutRecord::from_annotations(&metadata.annotations),
+        are_agent_upgrades_paused: metadata
+            .annotations
+            .get(AGENT_LOCK_ANNOTATION)
+            .is_some_and(|value| value == "true"),
+        has_location: status
+            .location
+            .is_some_and(|location| location != Default::default()),
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account,

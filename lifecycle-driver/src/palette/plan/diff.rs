@@ -185,12 +185,18 @@ impl ChangeSet {
         setting: String,
         field: &FieldDiff,
     ) -> bool {
+        let current_override = field.overrides().map(|[current, _]| current);
+        let field = &field.without_secrets();
         let form = stored.stored_forms.find(&setting, field).cloned();
         let form = form.or_else(|| StoredForm::from_labels(&stored.record_labels, &setting, field));
         let Some(form) = form else {
-            let paths = self
-                .settings
-                .add_field(&setting, &field.current, &field.desired);
+            let paths = if current_override.is_some() {
+                self.settings.change_secret(&setting, current_override);
+                vec![setting.clone()]
+            } else {
+                self.settings
+                    .add_field(&setting, &field.current, &field.desired)
+            };
             if StoredForm::of(field).is_some() {
                 self.settings.mark_as_possible_defaults(paths);
             }
@@ -343,6 +349,7 @@ pub(crate) enum UpdateRequest {
     Backups,
     Access,
     TimeZone,
+    AgentUpgrades,
     /// Contains the names of the namespaces to add or update.
     Namespaces(Vec<String>),
     RoleBindings(GrantChanges),

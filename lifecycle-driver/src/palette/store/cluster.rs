@@ -24,6 +24,9 @@ use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 /// The cluster annotation that records an approved node replacement.
 pub(crate) const APPROVAL_ANNOTATION: &str = "palette-maas/approved";
 
+/// The cluster annotation in which Palette shows that it does not upgrade its agent.
+pub(crate) const AGENT_LOCK_ANNOTATION: &str = "spectroComponentsUpgradeForbidden";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ClusterState {
     /// Pending, Provisioning or Importing.
@@ -58,6 +61,7 @@ impl ClusterState {
 }
 
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent settings")]
 pub(crate) struct StoredCluster {
     pub(crate) uid: String,
     pub(crate) name: String,
@@ -92,6 +96,8 @@ pub(crate) struct StoredCluster {
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
     pub(crate) is_paused: bool,
+    pub(crate) are_agent_upgrades_paused: bool,
+    pub(crate) has_location: bool,
     pub(crate) is_in_tenant: bool,
     /// Whether a profile change was downloaded with "apply later" and is still unapplied.
     pub(crate) has_deferred_profile_change: bool,

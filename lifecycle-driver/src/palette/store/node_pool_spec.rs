@@ -15,7 +15,9 @@ use palette_client::{
 };
 use serde_json::{Value, json};
 
+use super::packs::parse_yaml_or_null;
 use crate::Edit;
+use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank, is_same_override};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct NodePoolSpec {
@@ -63,6 +65,7 @@ pub(crate) fn pool_from_control_plane(pool: &ControlPlaneDocument) -> NodePoolSp
             annotations: pool.annotations.clone(),
             taints: pool.taints.clone(),
             on_vm_hosts: pool.on_vm_hosts,
+            health_check_override: pool.health_check_override.clone(),
             ..WorkerPoolDocument::new(&pool.name, pool.size, pool.machines.clone())
         },
     }
@@ -104,6 +107,11 @@ pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
     }
     if !pool.additional_annotations.is_empty() {
         fields["annotations"] = json!({});
+    }
+    for (field, text) in stored_overrides(pool) {
+        if let Some(text) = text {
+            fields[field] = text.into();
+        }
     }
     let strategy = pool_from_palette(pool).rolling_update;
     if let Strategy::Custom { .. } = strategy {
@@ -193,6 +201,14 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
             } else {
                 taints
             },
+            health_check_override: read_override(
+                desired.health_check_override.as_ref(),
+                pool.health_check_configuration.as_ref(),
+            ),
+            kubeadm_override: read_override(
+                desired.kubeadm_override.as_ref(),
+                pool.override_kubeadm_configuration.as_ref(),
+            ),
             ..desired.clone()
         },
     }
@@ -324,6 +340,15 @@ impl NodePoolSpec {
             options.node_annotations.clone_from(annotations);
         }
 
+        write_override(
+            pool.health_check_override.as_ref(),
+            &mut options.health_check_configuration,
+        );
+        write_override(
+            pool.kubeadm_override.as_ref(),
+            &mut options.kubeadm_configuration,
+        );
+
         options.use_lxd_vm = pool.on_vm_hosts;
         // MAAS reads this as GB for a virtual machine. Otherwise Palette only stores it, in GiB, for the next
         // comparison.
@@ -377,31 +402,71 @@ impl NodePoolSpec {
     }
 }
 
-/// Names the settings that a pool has in Palette, and for which a document has no field.
-pub(crate) fn settings_without_field(pool: &NodePool) -> Vec<&'static str> {
-    let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
-    let has_network = pool
-        .network
-        .as_ref()
-        .is_some_and(|network| *network != Default::default());
-    let settings = [
-        (!pool.additional_tags.is_empty(), "resource tags"),
-        (has_network, "network"),
+/// Returns the stored override, if the document has the field.
+fn read_override(desired: Option<&String>, stored: Option<&String>) -> Option<String> {
+    desired.map(|_| stored.cloned().unwrap_or_default())
+}
+
+/// Keeps the stored text if it has the desired meaning, because Palette may replace the nodes for any new text.
+fn write_override(desired: Option<&String>, stored: &mut Option<String>) {
+    let current = stored.as_deref().unwrap_or_default();
+    if let Some(desired) = desired.filter(|desired| !is_same_override(desired, current)) {
+        *stored = Some(desired.clone());
+    }
+}
+
+/// Returns the names of a pool's overrides in a document, with their text if a document can hold it.
+fn stored_overrides(pool: &NodePool) -> impl Iterator<Item = (&'static str, Option<&str>)> {
+    let fields = [
         (
-            is_set(&pool.override_kubeadm_configuration),
-            "kubeadm overrides",
+            HEALTH_CHECK_OVERRIDE,
+            &pool.health_check_configuration,
+            true,
         ),
         (
-            is_set(&pool.cluster_api_configuration),
-            "Cluster API overrides",
-        ),
-        (
-            is_set(&pool.health_check_configuration),
-            "health check overrides",
+            KUBEADM_OVERRIDE,
+            &pool.override_kubeadm_configuration,
+            !pool.is_control_plane,
         ),
     ];
+    fields.into_iter().filter_map(|(field, text, has_field)| {
+        let text = text.as_deref().filter(|text| !is_blank(text))?;
+        let is_valid = has_field && parse_yaml_or_null(text).is_object();
+        Some((field, is_valid.then_some(text)))
+    })
+}
+
+/// Returns whether a pool has a value for one of the fields that Palette keeps if a document omits them.
+pub(crate) fn has_kept_value(pool: &NodePool, field: &str) -> bool {
+    match field {
+        "annotations" => !pool.additional_annotations.is_empty(),
+        "max_size" => autoscaling_bounds(pool).is_some(),
+        _ => stored_overrides(pool).any(|(name, text)| name == field && text.is_some()),
+    }
+}
+
+/// Names the settings that a pool has in Palette, and that no document can hold.
+pub(crate) fn settings_without_field(pool: &NodePool) -> Vec<&'static str> {
+    let network = pool.network.as_ref();
+    let cluster_api = pool.cluster_api_configuration.as_deref();
+    let settings = [
+        (!pool.additional_tags.is_empty(), "resource tags"),
+        (
+            network.is_some_and(|network| *network != Default::default()),
+            "network",
+        ),
+        (
+            cluster_api.is_some_and(|text| !is_blank(text)),
+            "Cluster API overrides",
+        ),
+    ];
+    let overrides = stored_overrides(pool).map(|(field, text)| match field {
+        KUBEADM_OVERRIDE => (text.is_none(), "kubeadm overrides"),
+        _ => (text.is_none(), "health check overrides"),
+    });
     settings
         .into_iter()
+        .chain(overrides)
         .filter_map(|(is_set, name)| is_set.then_some(name))
         .collect()
 }

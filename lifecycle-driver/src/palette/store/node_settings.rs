@@ -39,6 +39,7 @@ pub(crate) fn read_node_setting(
             let config = &stored.config;
             fingerprint(&(sorted(&config.ssh_keys), sorted(&config.ntp_servers)))
         }
+        // Without the overrides: only the vendor's manual says that they replace nodes, so those nodes stay unknown.
         NodeSetting::Machines => {
             let machines = pool_from_palette(pool).document.machines;
             fingerprint(&(

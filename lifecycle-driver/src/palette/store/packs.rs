@@ -187,7 +187,7 @@ fn yaml_has_values(text: &str, desired: &[(&str, String)]) -> bool {
     })
 }
 
-fn find_nested_values_by_key<'v>(value: &'v Value, name: &str) -> Vec<&'v Value> {
+pub(crate) fn find_nested_values_by_key<'v>(value: &'v Value, name: &str) -> Vec<&'v Value> {
     let fields = value.as_object().into_iter().flat_map(Map::values);
     let children = fields.chain(value.as_array().into_iter().flatten());
     let nested = children.flat_map(|child| find_nested_values_by_key(child, name));

@@ -71,3 +71,13 @@ pub(crate) fn to_os_patch_policy(policy: &OsPatching) -> OsPatchPolicy {
         .map(|schedule| schedule.as_str().to_owned());
     options
 }
+
+pub(crate) fn os_patch_policy_to_document(stored: &super::cluster::StoredCluster) -> Value {
+    let patching = stored.settings.os_patch_config().map(|patching| {
+        json!({
+            "schedule": normalize_cron(&json!(patching.schedule)), "patch_on_boot": patching.on_boot,
+            "reboot_if_required": patching.reboot_if_required,
+        })
+    });
+    patching.unwrap_or_default()
+}

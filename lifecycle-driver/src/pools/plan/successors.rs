@@ -14,7 +14,7 @@ use crate::pools::store::member::Member;
 
 /// Returns why a member's Node takes no pods although it is Ready.
 ///
-/// A member in maintenance mode, in repair or on its way out is known to be out of service, and has no such reason.
+/// A member in maintenance mode, in repair or marked for removal is known to be out of service, and has no such reason.
 pub(crate) fn scheduling_obstacle(snapshot: &Snapshot, machine: &Member) -> Option<String> {
     let is_in_service =
         machine.joined.is_set() && !machine.is_out_of_service() && !machine.leaving.is_set();

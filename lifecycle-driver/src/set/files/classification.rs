@@ -29,7 +29,7 @@ const DISTINCTIVE_FIELDS: [&str; 13] = [
 ];
 
 /// The other top-level fields of documents.
-const COMMON_FIELDS: [&str; 30] = [
+const COMMON_FIELDS: [&str; 31] = [
     "addons",
     "description",
     "domain",
@@ -47,6 +47,7 @@ const COMMON_FIELDS: [&str; 30] = [
     "ntp_servers",
     "on_no_spare",
     "palette",
+    "pause_agent_upgrades",
     "proxy",
     "role_bindings",
     "scope",

@@ -15,4 +15,5 @@ mod repair;
 mod repave_approval;
 mod replace;
 mod rollouts;
+mod scale;
 mod takeover;

@@ -193,6 +193,6 @@ async fn plan_of_a_renamed_pool_names_the_settings_that_it_loses() {
     let preview = lab.driver.preview(&lab.document()).await.unwrap();
     assert_contains(
         preview,
-        &["\"general\" will lack", "\"workers\": kubeadm overrides"],
+        &["\"general\" will lack", "\"workers\": `kubeadm_override`"],
     );
 }

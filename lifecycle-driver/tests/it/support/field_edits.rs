@@ -105,6 +105,8 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
             "on_vm_hosts" => ("on_vm_hosts", json!(true)),
             "labels" => ("labels", json!({"lab.test/tier": "gold"})),
             "annotations" => ("annotations", json!({"lab.test/owner": "shop"})),
+            "health_check_override" => ("health_check_override", json!("maxUnhealthy: 1\n")),
+            "kubeadm_override" => ("kubeadm_override", json!("preKubeadmCommands: [sync]\n")),
             "taints/*/key" => ("taints/0/key", json!("lab.test/cheap")),
             "taints/*/value" => ("taints/0/value", json!("no")),
             "taints/*/effect" => ("taints/0/effect", json!("NoSchedule")),
@@ -171,6 +173,7 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
             "/cloud_account/maas_url",
             json!("http://maas.lab.test:5240/MAAS"),
         )],
+        "/pause_agent_upgrades" => vec![("/pause_agent_upgrades", json!(true))],
         "/time_zone" => vec![("/time_zone", json!("Europe/Berlin"))],
         _ if field.starts_with("/namespaces") => vec![("/namespaces", example_namespaces())],
         _ if field.starts_with("/role_bindings") => {

@@ -417,6 +417,20 @@ impl Session {
                     let plan = self.plan(driver.preview(&document)).await?;
                     self.lab.checker().check_described_plan(self.process, &plan);
                 }
+                let gateway = match driver.describe_gateway(GATEWAY).await {
+                    // Not every history installs its gateway.
+                    Err(error)
+                        if matches!(
+                            error.kind(),
+                            ErrorKind::NotFound | ErrorKind::StateConflict
+                        ) =>
+                    {
+                        return Ok(());
+                    }
+                    gateway => gateway?,
+                };
+                let plan = self.plan(driver.preview(&gateway)).await?;
+                self.lab.checker().check_described_plan(self.process, &plan);
                 Ok(())
             }
             Command::ApplyProfile => Box::pin(self.apply_profile()).await,

@@ -276,6 +276,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "omits_repave_status",
         "search_lags",
         "every_repave_needs_approval",
+        "repaves_for_overrides",
     ];
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([

@@ -109,6 +109,9 @@ pub struct Rules {
     pub omits_pack_status: bool,
     /// Selects what happens to a request that deletes a node.
     pub node_deletion: NodeDeletion,
+    /// Replace a pool's nodes if the text of its health check override or its kubeadm override changes. Set it before
+    /// you create a cluster.
+    pub repaves_for_overrides: bool,
 }
 
 /// Selects what happens to a request that deletes a node of a MAAS cluster.
@@ -254,6 +257,7 @@ impl Default for Rules {
             every_repave_needs_approval: false,
             omits_pack_status: false,
             node_deletion: NodeDeletion::Replace,
+            repaves_for_overrides: false,
         }
     }
 }

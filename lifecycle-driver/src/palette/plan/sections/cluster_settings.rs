@@ -1,4 +1,4 @@
-//! Comparison of cluster-wide settings: metadata, the time zone, SSH keys, NTP servers, VM hosts and the network.
+//! Comparison of cluster-wide settings: metadata, time zone, agent upgrades, SSH keys, NTP servers, VM hosts, network.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -61,6 +61,10 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
     }
     current.tags = current_tags(stored, &current.tags);
 
+    if let Some(is_paused) = &mut current.pause_agent_upgrades {
+        *is_paused = stored.are_agent_upgrades_paused;
+    }
+
     let is_utc = |zone: &str| matches!(zone, "" | "UTC" | "Etc/UTC");
     let zone = &stored.settings.timezone;
     if let Some(desired) = &mut current.time_zone
@@ -73,6 +77,11 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
 pub(crate) fn compare_time_zone(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let fields = comparison.describe_changes(&["/time_zone"]);
     changes.add_settings_change(UpdateRequest::TimeZone, fields, ReplacedNodes::Nothing);
+}
+
+pub(crate) fn compare_agent_upgrades(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let fields = comparison.describe_changes(&["/pause_agent_upgrades"]);
+    changes.add_settings_change(UpdateRequest::AgentUpgrades, fields, ReplacedNodes::Nothing);
 }
 
 /// Returns the cluster's tags, or `desired` if they are equivalent.

@@ -11,10 +11,11 @@ use crate::palette::plan::diff::{
 };
 use crate::palette::store::cluster::{StoredCluster, build_warning};
 use crate::palette::store::node_pool_spec::{
-    desired_autoscaling_bounds, pool_from_control_plane, pool_from_palette, pool_to_document,
-    pools_from_document, reset_fields_palette_ignores, settings_without_field,
+    desired_autoscaling_bounds, has_kept_value, pool_from_control_plane, pool_from_palette,
+    pool_to_document, pools_from_document, reset_fields_palette_ignores, settings_without_field,
 };
 use crate::plan::diff::diff_fields;
+use crate::plan::kept_fields::KeptField;
 use crate::plan::pointer::unescape_pointer;
 use crate::plan::settings::{ADDED, REMOVED};
 use crate::{Change, Edit, ObservedNode, Problem, Status};
@@ -38,6 +39,7 @@ pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut Cluste
             labels: found.document.labels,
             annotations: found.document.annotations,
             taints: found.document.taints,
+            health_check_override: found.document.health_check_override,
             allow_workloads: found.allow_workloads,
             ..normalized.control_plane
         };
@@ -57,6 +59,14 @@ pub(crate) fn diff_skip_update_pools(comparison: &FieldComparison<'_>, changes: 
 pub(crate) fn diff_auto_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     compare_pools(comparison, PoolUpdates::Automatic, changes);
 }
+
+/// The fields of a pool that its nodes get when they are deployed.
+const NODE_FIELDS: [&str; 4] = [
+    "/machines",
+    "/on_vm_hosts",
+    "/health_check_override",
+    "/kubeadm_override",
+];
 
 /// How a node pool receives updates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -127,8 +137,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes
             changes.add_warning(&format!("{place}remove_first"), message, hint);
         }
 
-        let changes_machines =
-            comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
+        let changes_machines = comparison.replaces_nodes(|rebuilt| rebuilt == name, &NODE_FIELDS);
         // A pool that stops skipping updates receives any update that it missed, or that awaits approval.
         let status = comparison.sources.status;
         let catches_up = currently_skips
@@ -223,16 +232,28 @@ fn warn_of_lost_settings(
     removed: &NodePool,
     changes: &mut ChangeSet,
 ) {
-    let lost = settings_without_field(removed).join(", ");
+    let omitted = KeptField::omitted_by(comparison.document);
     let pools = comparison.document.workers.iter().enumerate();
     let added = pools.filter(|(_, pool)| comparison.sources.stored.pool(&pool.name).is_none());
-    for (index, pool) in added.filter(|_| !lost.is_empty()) {
+    for (index, pool) in added {
+        let fields = omitted
+            .iter()
+            .filter(|field| field.pool == Some(&pool.name) && has_kept_value(removed, field.key));
+        let fields = fields.map(|field| format!("`{}`", field.key));
+        let others = settings_without_field(removed)
+            .into_iter()
+            .map(str::to_owned);
+        let lost = fields.chain(others).collect::<Vec<_>>().join(", ");
+        if lost.is_empty() {
+            continue;
+        }
+
         let message = format!(
             "the new pool \"{}\" will lack these settings of the removed pool \"{}\": {lost}",
             pool.name, removed.name
         );
         let hint = message![
-            "keep the pool's name, or add the new pool first and copy the settings with ",
+            "keep the pool's name, or copy the fields from `describe`; set others on the new pool with ",
             Suggestion::ClusterCall("update_node_pool")
         ];
         changes.add_warning(&format!("/workers/{index}/name"), message, hint);

@@ -11,7 +11,7 @@ use crate::palette::plan::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
 };
 use crate::palette::store::schedules::{
-    BACKUPS, PATCHING, SCANS, normalize_cron, to_os_patch_policy, to_scan_policy,
+    BACKUPS, PATCHING, SCANS, os_patch_policy_to_document, to_os_patch_policy, to_scan_policy,
 };
 
 pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
@@ -75,15 +75,8 @@ pub(crate) fn to_backup_policy(
 
 pub(crate) fn schedules_to_document(sources: &DiffSources<'_>) -> Value {
     let schedules = &sources.details.schedules;
-    let patching = sources.stored.settings.os_patch_config();
-    let patching = patching.map(|patching| {
-        json!({
-            "schedule": normalize_cron(&json!(patching.schedule)), "patch_on_boot": patching.on_boot,
-            "reboot_if_required": patching.reboot_if_required,
-        })
-    });
     json!({
-        "machine_management": patching.unwrap_or_default(),
+        "machine_management": os_patch_policy_to_document(sources.stored),
         "scan_policy": schedules.scan_policy, "backup_policy": schedules.backup_policy,
     })
 }

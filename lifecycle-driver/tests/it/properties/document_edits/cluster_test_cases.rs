@@ -201,6 +201,7 @@ fn top_level_edits() -> Vec<Edit> {
             "changed",
             json!("http://maas.lab.test:5240/MAAS"),
         ),
+        set_field("/pause_agent_upgrades", "set", json!(true)),
         set_field("/time_zone", "set", json!("Europe/Berlin")),
         set_field("/domain", "changed", json!("maas")),
         set_field("/image", "changed", json!("ubuntu/noble")),
@@ -346,6 +347,7 @@ fn common_pool_edits(pool: &str) -> Vec<Edit> {
         set_field("erase", "changed", json!("quick")),
         set_field("labels", "changed", json!({"lab.test/tier": "gold"})),
         set_field("labels", "emptied", json!({})),
+        set_field("health_check_override", "set", json!("maxUnhealthy: 1\n")),
         set_field("annotations", "set", json!({"lab.test/owner": "shop"})),
         set_field(
             "labels",
@@ -414,6 +416,11 @@ fn worker_edits() -> Vec<Edit> {
     };
     let mut all = common_pool_edits("/workers/*");
     all.extend([
+        set_field(
+            "/workers/*/kubeadm_override",
+            "set",
+            json!("preKubeadmCommands: [sync]\n"),
+        ),
         set_field("/workers/*/name", "changed", json!("batch")),
         new_edit("/workers/*/name", "new pool", canary_pool_patch()),
         new_edit(

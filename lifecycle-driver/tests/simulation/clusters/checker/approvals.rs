@@ -34,7 +34,14 @@ impl Transition<'_> {
                 it.segments().as_slice(),
                 ["cloud", ..]
                     | ["pools", _, "cloud", ..]
-                    | ["pools", _, "config", "skipK8sUpgrade"]
+                    | [
+                        "pools",
+                        _,
+                        "config",
+                        "skipK8sUpgrade"
+                            | "overrideHealthCheckConfiguration"
+                            | "overrideKubeadmConfiguration"
+                    ]
             )
         });
         let is_ordered = |path: &[String]| {

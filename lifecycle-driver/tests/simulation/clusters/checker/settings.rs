@@ -28,7 +28,12 @@ impl Run {
     fn names_directly(&self, change: &Difference) -> bool {
         let scaled = &self.document["workers"][0]["name"];
         match (self.command, change.segments().as_slice()) {
-            (_, ["annotations", key]) => key.starts_with("palette-maas/"),
+            // The create request has no field for this setting.
+            (Command::Submit, ["annotations", "spectroComponentsUpgradeForbidden"]) => {
+                change.after.as_str().and_then(|text| text.parse().ok())
+                    == self.document["pause_agent_upgrades"].as_bool()
+            }
+            (_, ["annotations", key]) if key.starts_with("palette-maas/") => true,
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
             (Command::Replace(_) | Command::ResumeReplacement, ["labels", key]) => {

@@ -8,7 +8,8 @@ use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::differences::{Difference, differences, entries, items};
 
 /// Values that mean the same as a missing one.
-const DEFAULTS: [(&str, &str); 3] = [
+const DEFAULTS: [(&str, &str); 4] = [
+    ("spectroComponentsUpgradeForbidden", "false"),
     ("archType", "amd64"),
     ("type", "RollingUpdateScaleOut"),
     ("skipK8sUpgrade", "disabled"),
@@ -117,6 +118,10 @@ pub(super) fn wanted_settings(subject: Subject, document: &Value, stored: &Value
             add_profiles(&mut wanted, document);
             add_namespaces(&mut wanted, document);
             add_grants(&mut wanted, document, stored);
+            if let Some(is_paused) = document.get("pause_agent_upgrades") {
+                let path = "annotations/spectroComponentsUpgradeForbidden";
+                wanted.set(path, "pause_agent_upgrades", &is_paused.to_string().into());
+            }
             if let Some(zone) = document.get("time_zone") {
                 wanted.set("config/timezone", "time_zone", zone);
             }
@@ -236,6 +241,15 @@ fn add_pool(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
             "annotations",
             annotations,
         );
+    }
+
+    for (key, field) in [
+        ("overrideHealthCheckConfiguration", "health_check_override"),
+        ("overrideKubeadmConfiguration", "kubeadm_override"),
+    ] {
+        if let Some(text) = pool.get(field) {
+            wanted.set(&format!("{path}/config/{key}"), field, text);
+        }
     }
 
     let strategy = match &pool["rolling_update"] {

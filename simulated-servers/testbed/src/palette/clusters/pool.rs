@@ -26,6 +26,8 @@ pub(crate) struct Pool {
     cloud: Value,
     /// The node revision and Kubernetes version that the pool keeps while it skips upgrades.
     held: Option<(String, Option<Version>)>,
+    /// Whether the overrides are part of the node revision.
+    repaves_for_overrides: bool,
 }
 
 impl Pool {
@@ -84,6 +86,7 @@ impl Pool {
             config: config.clone(),
             cloud: cloud.clone(),
             held: None,
+            repaves_for_overrides: rules.repaves_for_overrides,
         };
 
         let strategy = pool.strategy().map_err(wrong)?;
@@ -282,6 +285,14 @@ impl Pool {
             self.arch().into(),
         ];
         template.extend(self.uses_vms().then_some(Value::Bool(true)));
+        let overrides = [
+            "overrideHealthCheckConfiguration",
+            "overrideKubeadmConfiguration",
+        ];
+        let overrides = overrides.map(|name| string_field(&self.config, name));
+        if self.repaves_for_overrides && overrides != ["", ""] {
+            template.push(json!(overrides));
+        }
         digest(&Value::from(template).to_string())
     }
 

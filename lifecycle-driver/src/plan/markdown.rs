@@ -3,19 +3,15 @@
 //! Text from users and servers appears only in code spans and fenced blocks. Backslash escapes would not be enough,
 //! because GitHub and GitLab turn escaped text into mentions, issue references and links too.
 
-use lifecycle_driver::{Line, LineKind, PlanView};
+use response_output::mask_url_passwords;
 use sdk_transport::Error;
-use sdk_transport::text::one_line;
+use sdk_transport::text::{OneLine, one_line};
 
-use super::mask_secrets;
-use crate::output::escape_control_chars;
-use crate::output::plan_text::Layout;
+use super::line::{Line, LineKind};
+use super::render::PlanView;
 
 /// Fenced blocks do not wrap, and a comment is about this wide.
-const BLOCK_LAYOUT: Layout = Layout {
-    width: Some(100),
-    has_colour: false,
-};
+const BLOCK_WIDTH: usize = 100;
 
 /// GitHub allows 65,536 characters in a comment. The rest is for the totals, and a heading that a workflow adds.
 const MAX_BYTES: usize = 64_000;
@@ -31,14 +27,28 @@ const LIST_LIMITS: [(usize, usize); 7] = [
     (0, 1),
 ];
 
-/// Formats the plans of several documents as one comment. An error comes with the name of its document.
-pub(crate) fn format_comment(
-    plans: &[Result<&PlanView, (&str, &Error)>],
-    totals: &[Line],
-) -> String {
+/// The plan of a document, or its name and the error that prevented planning.
+type Planned<'a> = Result<&'a PlanView, (&'a str, &'a Error)>;
+/// Hides the secrets in a text.
+type Mask = fn(&str) -> String;
+
+impl PlanView {
+    /// Formats the plans of several documents as one comment.
+    #[must_use]
+    pub fn format_comment(plans: &[Planned<'_>], totals: &[Line], mask: Mask) -> String {
+        format_comment(plans, totals, mask)
+    }
+}
+
+pub(crate) fn to_markdown(views: &[PlanView], totals: &[Line]) -> String {
+    let mask = |text: &str| mask_url_passwords(text).unwrap_or_else(|| text.to_owned());
+    format_comment(&Vec::from_iter(views.iter().map(Ok)), totals, mask)
+}
+
+fn format_comment(plans: &[Planned<'_>], totals: &[Line], mask: Mask) -> String {
     let separate = LIST_LIMITS.iter().map(|(steps, items)| {
         let texts = plans.iter().map(|plan| match plan {
-            Ok(view) => format_plan(&view.shortened(*steps, *items)),
+            Ok(view) => format_plan(&view.shortened(*steps, *items), mask),
             Err((name, error)) => format_failure(name, error),
         });
         texts.collect::<Vec<_>>().join("\n")
@@ -47,11 +57,14 @@ pub(crate) fn format_comment(
         let views: Vec<_> = plans.iter().flatten().copied().cloned().collect();
         let failures = plans.iter().filter_map(|plan| plan.err());
 
-        format_plan(&PlanView::combined(&views, &failures.collect::<Vec<_>>()).shortened(0, items))
+        format_plan(
+            &PlanView::combined(&views, &failures.collect::<Vec<_>>()).shortened(0, items),
+            mask,
+        )
     };
     let mut texts = separate
         .chain([500, 100, 20, 1].into_iter().map(combined))
-        .map(|text| mask_secrets(&text));
+        .map(|text| mask(&text));
     let text = texts
         .find(|text| text.len() <= MAX_BYTES)
         .unwrap_or_else(|| combined(0));
@@ -71,8 +84,8 @@ fn format_total(line: &Line) -> String {
 }
 
 /// Keeps both ends of a long line, because a problem's code is at its end.
-fn shorten_line(line: &mut Line) {
-    let text = mask_secrets(&line.text);
+fn shorten_line(line: &mut Line, mask: Mask) {
+    let text = mask(&line.text);
     let boundary = |from: usize| {
         (from..text.len())
             .find(|offset| text.is_char_boundary(*offset))
@@ -87,7 +100,7 @@ fn shorten_line(line: &mut Line) {
     }
 }
 
-fn format_plan(view: &PlanView) -> String {
+fn format_plan(view: &PlanView, mask: Mask) -> String {
     let mut parts = vec![format!("### {} {}\n", view.kind, code_span(&view.name))];
     let endpoints = view.describe_endpoints();
     if !endpoints.is_empty() {
@@ -95,17 +108,17 @@ fn format_plan(view: &PlanView) -> String {
     }
     let mut body = view.body().join(&Line::default());
     body.iter_mut().for_each(move_mark_to_first_column);
-    body.iter_mut().for_each(shorten_line);
+    body.iter_mut().for_each(|line| shorten_line(line, mask));
     if !body.is_empty() {
         let has_marks = body
             .iter()
             .any(|line| line.label.starts_with(['+', '-', '~']));
         let language = if has_marks { "diff" } else { "text" };
-        parts.push(code_block(language, &BLOCK_LAYOUT.format(&body)));
+        parts.push(code_block(language, &format_lines(&body)));
     }
     let steps = view.step_lines();
     if !steps.is_empty() {
-        let steps = code_block("text", &BLOCK_LAYOUT.format(&steps));
+        let steps = code_block("text", &format_lines(&steps));
         parts.push(format!(
             "<details><summary>Steps</summary>\n\n{steps}\n</details>\n"
         ));
@@ -114,9 +127,18 @@ fn format_plan(view: &PlanView) -> String {
     parts.join("\n")
 }
 
+fn format_lines(lines: &[Line]) -> String {
+    let wrap = |line: &Line| line.wrapped(&line.label, BLOCK_WIDTH, |text| text.chars().count());
+    lines.iter().map(wrap).collect()
+}
+
 /// Formats the error that prevented planning `name`.
 fn format_failure(name: &str, error: &Error) -> String {
-    let report = escape_control_chars(&format!("{}\n", error.report()));
+    let report = error.report().to_string();
+    let lines = report
+        .split('\n')
+        .map(|line| OneLine(line).to_string() + "\n");
+    let report: String = lines.collect();
     format!(
         "### No plan for {}\n\n{}",
         code_span(name),
@@ -156,9 +178,7 @@ fn code_block(language: &str, text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use lifecycle_driver::{Change, ClusterPreview};
-
-    use super::*;
+    use crate::{Change, ClusterPreview};
 
     #[test]
     fn untrusted_text_stays_inside_code() {
@@ -181,6 +201,6 @@ mod tests {
 
 **Plan:** 1 change, no nodes to add, replace or remove.
 ";
-        assert_eq!(format_plan(&preview.view(false)), expected);
+        assert_eq!(preview.to_markdown(), expected);
     }
 }

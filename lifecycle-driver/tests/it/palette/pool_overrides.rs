@@ -1,0 +1,160 @@
+//! A pool's overrides and `pause_agent_upgrades`, whose values Palette keeps if a document omits them.
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Node;
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, PLAN_CHANGED};
+use palette_client::NodePoolUpdate;
+use serde_json::json;
+
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
+
+const KUBEADM: &str =
+    "kubeletExtraArgs:\n  max-pods: \"250\"\npreKubeadmCommands: [login hunter2]\n";
+const HEALTH_CHECK: &str = "maxUnhealthy: 1\n";
+
+async fn node_uids(lab: &ProfilesFixture) -> Vec<String> {
+    let mut nodes = lab.driver.nodes("shop").await.unwrap();
+    nodes.sort_by(|a, b| a.pool.cmp(&b.pool));
+    nodes.into_iter().map(|node| node.uid).collect()
+}
+
+async fn start_with_overrides() -> ProfilesFixture {
+    let mut lab = ProfilesFixture::start().await;
+    lab.set_rules(json!({"repaves_for_overrides": true}));
+    lab.fields["pause_agent_upgrades"] = true.into();
+    lab.fields["control_plane"]["health_check_override"] = HEALTH_CHECK.into();
+    lab.fields["workers"][0]["health_check_override"] = HEALTH_CHECK.into();
+    lab.fields["workers"][0]["kubeadm_override"] = KUBEADM.into();
+    lab.apply().await.unwrap();
+    lab
+}
+
+#[tokio::test]
+async fn override_needs_approval_and_finishes_whether_or_not_palette_replaces_nodes() {
+    for (field, text) in [
+        ("kubeadm_override", KUBEADM),
+        ("health_check_override", HEALTH_CHECK),
+    ] {
+        for (repaves, holds) in [(false, false), (true, false), (true, true)] {
+            let mut lab = ProfilesFixture::start().await;
+            lab.set_rules(
+                json!({"repaves_for_overrides": repaves, "every_repave_needs_approval": holds}),
+            );
+            lab.apply().await.unwrap();
+
+            for text in [text, ""] {
+                let before = node_uids(&lab).await;
+                lab.fields["workers"][0][field] = text.into();
+                assert_eq!(lab.apply().await.unwrap_err().code(), APPROVAL_NEEDED);
+                let options = ApplyOptions::new().approve_repave(true);
+                lab.driver.apply(&lab.document(), &options).await.unwrap();
+
+                let after = node_uids(&lab).await;
+                assert_eq!(
+                    (after[0] == before[0], after[1] == before[1]),
+                    (true, !repaves)
+                );
+                lab.assert_up_to_date().await;
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn omitted_or_reformatted_fields_replace_no_node_and_are_exported() {
+    let mut lab = start_with_overrides().await;
+    let written = lab.document();
+    let nodes = node_uids(&lab).await;
+
+    lab.fields["pause_agent_upgrades"].take();
+    lab.fields["control_plane"]["health_check_override"].take();
+    lab.fields["workers"][0]["kubeadm_override"] = format!("# More pods\n{KUBEADM}").into();
+    lab.assert_up_to_date().await;
+    assert_contains(lab.plan().await, &["omits `health_check_override`"]);
+    lab.fields["workers"][0]["labels"] = json!({"tier": "gold"});
+    lab.apply().await.unwrap();
+    assert_eq!(node_uids(&lab).await, nodes);
+
+    let described = lab.driver.describe("shop").await.unwrap();
+    assert_eq!(described.pause_agent_upgrades, Some(true));
+    assert_eq!(
+        described.control_plane.health_check_override,
+        written.control_plane.health_check_override
+    );
+    assert_eq!(
+        described.workers[0].kubeadm_override,
+        written.workers[0].kubeadm_override
+    );
+    assert_eq!(lab.driver.preview(&described).await.unwrap().changes, []);
+
+    lab.fields["pause_agent_upgrades"] = false.into();
+    assert_contains(lab.plan().await, &["pause_agent_upgrades", "true → false"]);
+    lab.apply().await.unwrap();
+    assert_eq!(
+        lab.driver
+            .describe("shop")
+            .await
+            .unwrap()
+            .pause_agent_upgrades,
+        None
+    );
+}
+
+#[tokio::test]
+async fn plan_names_the_changed_keys_without_values_and_binds_the_earlier_text() {
+    let mut lab = start_with_overrides().await;
+    lab.fields["workers"][0]["kubeadm_override"] = KUBEADM.replace("250", "hunter2").into();
+    let preview = lab.driver.preview(&lab.document()).await.unwrap();
+    assert_contains(
+        &preview,
+        &["kubeadm_override changed (`kubeletExtraArgs.max-pods`), replaces nodes"],
+    );
+    assert!(!format!("{preview:#}{}", json!(preview)).contains("hunter2"));
+
+    let update = NodePoolUpdate::new().kubeadm_configuration("files: []\n");
+    lab.palette
+        .cluster("shop")
+        .update_node_pool("workers", &update)
+        .await
+        .unwrap();
+    let driver = lab.driver.clone().plan(&preview.agreement.unwrap());
+    let error = driver
+        .apply(&lab.document(), &ApplyOptions::new())
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED);
+}
+
+#[tokio::test]
+async fn text_that_no_document_can_hold_does_not_prevent_the_export() {
+    let lab = start_with_overrides().await;
+    let update = NodePoolUpdate::new().health_check_configuration("[unclosed");
+    lab.palette
+        .cluster("shop")
+        .update_node_pool("workers", &update)
+        .await
+        .unwrap();
+    let described = lab.driver.describe("shop").await.unwrap();
+    assert_eq!(described.workers[0].health_check_override, None);
+
+    let converted = lab.driver.describe_for_cluster_api("shop").await.unwrap();
+    assert_eq!(converted.workers[0].kubeadm_override, None);
+}
+
+#[tokio::test]
+async fn invalid_override_is_rejected_without_its_text() {
+    let mut lab = ProfilesFixture::start().await;
+    for (value, expected) in [
+        (json!({"token": "hunter2"}), "must be text"),
+        (json!("hunter2.yaml"), "is not a valid YAML mapping"),
+        (json!("{token: hunter2"), "is not a valid YAML mapping"),
+    ] {
+        lab.fields["workers"][0]["kubeadm_override"] = value;
+        let findings = ClusterDocument::read(&Node::from_json(&lab.fields)).unwrap_err();
+        let text = format!("{findings:?}");
+        assert!(
+            text.contains(expected) && !text.contains("hunter2"),
+            "{text}"
+        );
+    }
+}
