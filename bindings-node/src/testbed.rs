@@ -28,6 +28,7 @@ struct StartOptions {
     port: Option<u16>,
     tls: Option<bool>,
     healthy: Option<bool>,
+    strict: Option<bool>,
     machines: Option<u16>,
     maas_version: Option<String>,
 }
@@ -49,6 +50,9 @@ impl StartOptions {
         }
         if let Some(version) = self.maas_version {
             builder = builder.maas_version(version);
+        }
+        if let Some(strict) = self.strict {
+            builder = builder.strict(strict);
         }
         if self.tls == Some(true) {
             builder = builder.tls();

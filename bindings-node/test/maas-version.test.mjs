@@ -11,5 +11,5 @@ test('the simulator reports the selected version', async (t) => {
 });
 
 test('an unknown version lists the choices', async () => {
-  await assert.rejects(testbed.start({ maasVersion: '3.5' }), /choose 2\.9, 3\.2/);
+  await assert.rejects(testbed.start({ maasVersion: '3.1' }), /choose 2\.9, 3\.2/);
 });

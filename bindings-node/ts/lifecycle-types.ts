@@ -476,7 +476,7 @@ export interface ClusterDocument {
    * (rounded down). Default: no limit.
    */
   max_lost?: Pct | null;
-  /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. */
+  /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33. */
   name: string;
   /**
    * Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit

@@ -32,7 +32,9 @@ export interface TestbedOptions {
   tls?: boolean | undefined;
   /** Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty. */
   healthy?: boolean | undefined;
-  /** MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0. Default: `'3.7'`. */
+  /** Make Palette do everything that public sources say of a real one. Default: off, unless `PALETTE_MAAS_SIMULATE_STRICT` is `1`. */
+  strict?: boolean | undefined;
+  /** MAAS version to simulate: 2.9, 3.2, 3.4 to 3.8, or 4.0. Default: `'3.7'`. */
   maasVersion?: string | undefined;
   /** Add Ready machines until the region has this many. Default: only the recorded machines. */
   machines?: number | undefined;

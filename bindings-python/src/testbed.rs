@@ -55,6 +55,7 @@ struct Start {
     port: u16,
     tls: bool,
     healthy: bool,
+    strict: Option<bool>,
     machines: usize,
     maas_version: Option<String>,
 }
@@ -69,6 +70,7 @@ impl Default for Start {
             port: 0,
             tls: false,
             healthy: false,
+            strict: None,
             machines: 0,
             maas_version: None,
         }
@@ -105,6 +107,9 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
     }
     if let Some(version) = start.maas_version {
         builder = builder.maas_version(version);
+    }
+    if let Some(strict) = start.strict {
+        builder = builder.strict(strict);
     }
     if start.tls {
         builder = builder.tls();

@@ -62,9 +62,11 @@ GROUPS = ["gateway", "pools", "twin"]
 
 
 def subcommands(*command):
-    run = subprocess.run([sys.executable, "-m", "palette_maas", *command, "--help"], capture_output=True, text=True, check=True)
+    arguments = [sys.executable, "-m", "palette_maas", *command, "--help"]
+    run = subprocess.run(arguments, capture_output=True, text=True, check=True)
     listing = re.split(r"^\w*\s?[Oo]ptions:", run.stdout, maxsplit=1, flags=re.MULTILINE)[0]
-    return {" ".join([*command, name]) for name in re.findall(r"^  ([a-z-]+)  ", listing, re.MULTILINE) if name != "help"}
+    names = re.findall(r"^  ([a-z-]+)  ", listing, re.MULTILINE)
+    return {" ".join([*command, name]) for name in names if name != "help"}
 
 
 def test_every_command_is_listed():
@@ -75,7 +77,12 @@ def test_every_command_is_listed():
 @pytest.mark.parametrize(
     ("calls", "driver", "rust", "node"),
     [
-        (CLUSTER_CALLS, Driver, ["palette/driver.rs", "palette/profile_document/driver.rs", "driver_methods.rs"], "driver.ts"),
+        (
+            CLUSTER_CALLS,
+            Driver,
+            ["palette/driver.rs", "palette/profile_document/driver.rs", "driver_methods.rs"],
+            "driver.ts",
+        ),
         (POOL_CALLS, PoolDriver, ["pools/mod.rs"], "pools.ts"),
     ],
 )

@@ -13,4 +13,4 @@ def test_version_survives_a_reset():
 
 def test_unknown_version_lists_the_choices():
     with pytest.raises(Error, match=r"choose 2\.9, 3\.2"):
-        testbed.start(maas_version="3.5")
+        testbed.start(maas_version="3.1")

@@ -126,6 +126,12 @@ impl ServerVersion {
         Err(Error::new(ErrorKind::ServerTooOld, message))
     }
 
+    /// Returns whether a dead BMC or a timeout fails a deployment without an event and without a reason.
+    #[must_use]
+    pub fn fails_deployments_silently(self) -> bool {
+        self.major_minor() == Some((3, 6))
+    }
+
     /// Returns whether a machine is deployed in memory. MAAS could do that before it reported `ephemeral_deploy`.
     #[must_use]
     pub fn runs_from_memory(self, machine: &Machine) -> bool {

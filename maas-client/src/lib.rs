@@ -125,6 +125,7 @@ mod dns_record;
 mod dns_resource;
 mod domain;
 mod event;
+mod event_position;
 mod fabric;
 mod file;
 mod filesystem;
@@ -168,6 +169,8 @@ mod zone;
 pub use any_call::AnyCall;
 pub use client::{Client, ClientBuilder};
 pub use constraint::{DiskConstraint, InterfaceConstraint};
+#[doc(hidden)]
+pub use event_position::EventPosition;
 pub use failure::is_gone;
 #[doc(hidden)]
 pub use failure::is_power_action_in_progress;

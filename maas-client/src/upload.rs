@@ -84,6 +84,17 @@ fn warn_of_unapplied_settings(image: &BootResource, options: &UploadOptions) {
     }
 }
 
+/// MAAS deletes earlier versions only when an upload begins.
+fn warn_of_kept_versions(image: &BootResource, options: &UploadOptions) {
+    let stored = image.sets.values().filter(|set| !set.files.is_empty());
+    if options.keep_old == Some(false) && stored.count() > 1 {
+        sdk_transport::warning::warn(&format!(
+            "image {} keeps its earlier versions despite `keep_old`, because MAAS already has this content; to remove them, delete the image and upload it again",
+            image.name
+        ));
+    }
+}
+
 fn read_error(error: &std::io::Error) -> Error {
     Error::invalid_input(format!("cannot read the image: {error}"))
 }
@@ -279,7 +290,10 @@ impl BootResources {
         }
 
         let image = match self.find_uploaded(name, architecture).await? {
-            Some(image) if newest_file(&image, &sha256).is_some() => image,
+            Some(image) if newest_file(&image, &sha256).is_some() => {
+                warn_of_kept_versions(&image, options);
+                image
+            }
             existing => {
                 let mut wanted = CreateBootResource::new().sha256(&sha256).size(size);
                 wanted.filetype.clone_from(&options.filetype);

@@ -50,12 +50,12 @@ impl ClusterSummary {
         Some(&self.status.health.as_ref()?.state)
     }
 
-    /// Returns the attached cluster profiles.
+    /// Returns the attached cluster profiles. A search may report only one, which can be an add-on.
     pub fn profiles(&self) -> &[ProfileSummary] {
         listed_profiles(&self.spec.profiles, self.spec.profile.as_slice())
     }
 
-    /// Returns the packs of all attached profiles.
+    /// Returns the packs of the reported profiles.
     pub fn packs(&self) -> Vec<&Pack> {
         self.profiles()
             .iter()
@@ -63,7 +63,8 @@ impl ClusterSummary {
             .collect()
     }
 
-    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if a reported profile has that pack. If not, get the
+    /// cluster itself.
     pub fn kubernetes_version(&self) -> Option<&str> {
         kubernetes_version(self.packs())
     }
@@ -304,12 +305,12 @@ fn creation_time(metadata: &Reference) -> Option<Timestamp> {
         .ok()
 }
 
-/// A search can leave the list of profiles empty, and report only the infrastructure profile.
+/// A search can leave the list of profiles empty, and report only the first profile.
 fn listed_profiles<'a>(
     all: &'a [ProfileSummary],
-    infrastructure: &'a [ProfileSummary],
+    first: &'a [ProfileSummary],
 ) -> &'a [ProfileSummary] {
-    if all.is_empty() { infrastructure } else { all }
+    if all.is_empty() { first } else { all }
 }
 
 fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {

@@ -76,8 +76,10 @@ impl ClusterHandle {
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
+    /// [`Forbidden`](crate::ErrorKind::Forbidden) without `cluster.adminKubeconfigDownload`, which editors and viewers lack.
     pub async fn admin_kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::from_response(&self.admin_file().await?)
+        let file = self.admin_file().await;
+        Kubeconfig::from_response(&file.map_err(|error| self.explain_admin_denial(error))?)
     }
 
     #[get("/v1/spectroclusters/{uid}/assets/adminKubeconfig", called = "admin")]
@@ -116,7 +118,8 @@ impl ClusterHandle {
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
     pub async fn token_kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::from_response(&self.token_file().await?)
+        let file = self.token_file().await;
+        Kubeconfig::from_response(&file.map_err(|error| self.explain_admin_denial(error))?)
     }
 
     #[get(
@@ -124,6 +127,18 @@ impl ClusterHandle {
         called = "token"
     )]
     async fn token_file(&self) -> Result<Bytes, Error>;
+}
+
+impl ClusterHandle {
+    fn explain_admin_denial(&self, error: Error) -> Error {
+        if error.kind() != crate::ErrorKind::Forbidden {
+            return error;
+        }
+        error.with_hint(sdk_transport::message![
+            "get the permission `cluster.adminKubeconfigDownload`, which editors and viewers lack, or download the OIDC kubeconfig with ",
+            self.uid.suggest(sdk_transport::Suggestion::ClusterCall("kubeconfig"))
+        ])
+    }
 }
 
 #[cfg(test)]

@@ -1732,8 +1732,8 @@ export class MachineHandle extends Calls {
    * Waits until the machine is Deployed.
    *
    * @throws `FAILED_STATE`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
-   * being released. `TIMEOUT`, with the last status, if the wait times out. `CANCELLED` if the wait is cancelled.
-   * Also the errors of `MachineHandle.get`.
+   * released. `TIMEOUT`, with the last status, if the wait times out. `CANCELLED` if the wait is cancelled. Also the
+   * errors of `MachineHandle.get`.
    */
   async waitDeployed(wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_deployed', {}, {}, wait);
@@ -1760,8 +1760,9 @@ export class MachineHandle extends Calls {
   }
 
   /**
-   * Waits until the machine has been released. Returns `null` if the machine no longer exists, as happens to a VM
-   * that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
+   * Waits until the machine has been released. Another user may have allocated it again by then. Returns `null` if
+   * MAAS then hides the machine, or has deleted it, as happens to a VM that MAAS composed for the allocation. While
+   * disks are being erased, the default timeout is 2 days.
    *
    * @throws The same errors as `MachineHandle.waitDeployed`.
    */

@@ -696,7 +696,8 @@ export class ClusterHandle extends Calls {
    *
    * Calls `GET /v1/spectroclusters/{uid}/assets/adminKubeconfig`.
    *
-   * @throws `NOT_FOUND` until the overview's `has_kube_config` is true.
+   * @throws `NOT_FOUND` until the overview's `has_kube_config` is true. `FORBIDDEN` without
+   * `cluster.adminKubeconfigDownload`, which editors and viewers lack.
    */
   async adminKubeconfig(call?: CallOptions): Promise<Secret> {
     return this._secret('ClusterHandle.admin_kubeconfig', {}, {}, call);

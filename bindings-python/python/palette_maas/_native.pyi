@@ -290,6 +290,7 @@ def start(
     healthy: bool = ...,
     machines: int = ...,
     maas_version: str = ...,
+    strict: bool | None = ...,
 ) -> Testbed:
     """Starts the simulated servers on loopback. See `palette_maas.testbed.start()` for the arguments."""
 

@@ -677,7 +677,7 @@ class ClusterDocument(Data):
     (rounded down). Default: no limit.
     """
     name: str
-    """Name of the cluster: 1 to 63 lowercase letters, digits and dashes."""
+    """Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33."""
     namespaces: list[NamespaceDocument] | None = None
     """Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
     this field, Palette keeps its namespaces and quotas.

@@ -36,6 +36,7 @@ def start(
     healthy: bool = False,
     machines: int = 0,
     maas_version: str = "3.7",
+    strict: bool | None = None,
 ) -> Testbed:
     """Starts the simulated MAAS and Palette servers on loopback.
 
@@ -50,7 +51,9 @@ def start(
         tls: Serve HTTPS, with a certificate signed by the testbed's own CA.
         healthy: Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty.
         machines: Total number of machines. To reach this number, the simulator copies its built-in free machines.
-        maas_version: MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0.
+        maas_version: MAAS version to simulate: 2.9, 3.2, 3.4 to 3.8, or 4.0.
+        strict: Make Palette do everything that public sources say of a real one. Default: off, unless the environment
+            variable `PALETTE_MAAS_SIMULATE_STRICT` is `1`.
     """
     servers = _native.start(
         speed=speed,
@@ -63,6 +66,7 @@ def start(
         healthy=healthy,
         machines=machines,
         maas_version=maas_version,
+        strict=strict,
     )
     _started.add(servers)
     return servers

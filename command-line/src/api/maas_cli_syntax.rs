@@ -63,7 +63,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         Some(end) => (words[..end].to_vec(), words[end..].to_vec()),
         None => (words, Vec::new()),
     };
-    let words = join_name_and_domain(words, arguments);
+    let words = convert_script_parameters(join_name_and_domain(words, arguments), arguments)?;
     let first = find_first_key_value_argument(&words, call, arguments)?;
 
     let mut converted = Vec::with_capacity(words.len() + values.len());
@@ -156,6 +156,50 @@ pub(crate) fn convert_key_value_pairs_to_options(
 
     converted.extend(values);
     Ok(converted)
+}
+
+/// Rewrites `SCRIPT_PARAMETER=VALUE`, with which the MAAS CLI gives a script a parameter, as `--parameters`.
+///
+/// The script must be named in the command or have a dash in its name, or a misspelled option would be sent too.
+fn convert_script_parameters(
+    mut words: Vec<OsString>,
+    arguments: &[(&'static Field, bool)],
+) -> Result<Vec<OsString>, String> {
+    let has = |name: &str| arguments.iter().any(|(field, _)| field.name == name);
+    if !has("parameters") || !has("testing_scripts") {
+        return Ok(words);
+    }
+
+    let texts = words.iter().filter_map(|word| word.to_str());
+    let named: Vec<&str> = texts.flat_map(|text| text.split(['=', ','])).collect();
+    let mut converted = Vec::new();
+    for (index, text) in find_positional_arguments(&words, arguments) {
+        let Some((name, _)) = text.split_once('=') else {
+            continue;
+        };
+        if find_argument_by_name(name.trim_end_matches('@'), arguments).is_some() {
+            continue;
+        }
+
+        let mut scripts = name.match_indices('_').map(|(end, _)| &name[..end]);
+        if !scripts.any(|script| script.contains('-') || named.contains(&script)) {
+            let known: Vec<&str> = arguments
+                .iter()
+                .filter(|(_, is_positional)| !is_positional)
+                .map(|(field, _)| field.name)
+                .collect();
+            return Err(format!(
+                "unknown argument `{name}=***`; valid arguments: {}; to give scripts a parameter, use `--parameters NAME=VALUE`",
+                known.join(", ")
+            ));
+        }
+        converted.push((index, format!("--parameters={text}")));
+    }
+
+    for (index, option) in converted {
+        words[index] = option.into();
+    }
+    Ok(words)
 }
 
 /// Returns the index at which `key=value` options start. Only pairs may follow, and only identifying arguments may

@@ -153,7 +153,11 @@ async fn list_clusters(
         for cluster in &clusters {
             // A cluster that cannot be read must not hide the others.
             let is_unfinished = is_update_unfinished(&palette, cluster).await;
-            rows.push(ClusterRow::new(cluster, is_unfinished.unwrap_or(false)));
+            let mut row = ClusterRow::new(cluster, is_unfinished.unwrap_or(false));
+            if row.kubernetes_version.is_none() && cluster.spec.profiles.is_empty() {
+                row.kubernetes_version = read_kubernetes_version(&palette, cluster).await;
+            }
+            rows.push(row);
         }
         Ok::<_, Error>(rows)
     };
@@ -209,6 +213,17 @@ async fn list_clusters(
         }
     }
     Ok(())
+}
+
+/// A summary may name only an add-on profile, but the cluster itself has all of its profiles.
+async fn read_kubernetes_version(
+    palette: &palette_client::Client,
+    summary: &ClusterSummary,
+) -> Option<String> {
+    let project = summary.metadata.project_uid();
+    let palette = project.map_or_else(|| palette.clone(), |uid| palette.project(uid));
+    let cluster = palette.cluster(&summary.metadata.uid).get().await.ok()?;
+    cluster.kubernetes_version().map(str::to_owned)
 }
 
 impl ClusterRow {

@@ -37,7 +37,7 @@ pub struct ClusterDocument {
     #[serde(default = "default_schema_version")]
     #[read(with = read_schema_version, new = SCHEMA_VERSION)]
     pub schema_version: u32,
-    /// Name of the cluster: 1 to 63 lowercase letters, digits and dashes.
+    /// Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
     /// Free-text description of the cluster.

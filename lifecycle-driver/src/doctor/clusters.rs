@@ -1,7 +1,7 @@
 //! Tests the assumptions about clusters and their nodes in `docs/simulation.md`.
 
 use futures_util::{StreamExt, TryStreamExt};
-use palette_client::rollout::reported_readiness;
+use palette_client::rollout::{autoscaling_bounds, reported_readiness};
 use palette_client::{Event, EventFilter, Machine, MachineState};
 
 use super::Calls;
@@ -10,6 +10,7 @@ use super::sample::SampledCluster;
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::palette::{StoredForms, to_observed_node};
 use crate::region::{LocalClusters, OTHER_REGION, ReportedCluster};
+use crate::status::count;
 
 const ACCOUNT_NAME: Assumption = Assumption {
     name: "cluster_account_name",
@@ -53,6 +54,30 @@ const REPAVE_STATUS: Assumption = Assumption {
     objects: "clusters with a repave",
     fallback: Some("a pending repave counts as replacing all nodes"),
 };
+const SUMMARY_PROFILES: Assumption = Assumption {
+    name: "cluster_summary",
+    statement: "a search lists all profiles of a cluster",
+    objects: "clusters",
+    fallback: Some("`status` reads the Kubernetes version from the cluster"),
+};
+const ADMIN_KUBECONFIG: Assumption = Assumption {
+    name: "cluster_kubeconfig",
+    statement: "this user may download the admin kubeconfig",
+    objects: "running clusters",
+    fallback: Some("`kubeconfig`, `service` and `repair` need `cluster.adminKubeconfigDownload`"),
+};
+const AUTOSCALED_SIZE: Assumption = Assumption {
+    name: "pool_size",
+    statement: "the size of an autoscaled pool follows its nodes",
+    objects: "autoscaled pools above their minimum",
+    fallback: Some("plans count the nodes"),
+};
+const NODE_HOSTNAME: Assumption = Assumption {
+    name: "node_hostname",
+    statement: "a running node has `spec.hostname`",
+    objects: "running nodes",
+    fallback: Some("its name is taken for the hostname"),
+};
 const NODE_READINESS: Assumption = Assumption {
     name: "node_readiness",
     statement: "a running node has `status.ready` or `status.health`",
@@ -75,7 +100,17 @@ const NODE_REGION: Assumption = Assumption {
 };
 
 /// The assumptions that only a change can show, each with that change.
-const NEEDS_CHANGE: [(&str, &str, &str); 3] = [
+const NEEDS_CHANGE: [(&str, &str, &str); 5] = [
+    (
+        "cluster_limits",
+        "Palette accepts any name of up to 63 characters, an empty pool and any patch schedule",
+        "needs a new cluster",
+    ),
+    (
+        "pool_version_skew",
+        "a pool may skip any number of upgrades",
+        "needs an upgrade",
+    ),
     (
         "cluster_validation",
         "validation accepts the clusters that creation accepts",
@@ -88,7 +123,7 @@ const NEEDS_CHANGE: [(&str, &str, &str); 3] = [
     ),
     (
         "pool_annotations",
-        "changing a pool's annotations replaces no node",
+        "changing a pool's labels, taints or annotations replaces no node",
         "needs an update",
     ),
 ];
@@ -100,6 +135,7 @@ pub(super) async fn test_assumptions(
 ) {
     test_fields(samples, calls);
     test_routes(samples, calls).await;
+    test_pool_sizes(samples, calls);
     test_nodes(samples, calls);
     match maas {
         Some(maas) => test_region(maas, samples, calls).await,
@@ -152,6 +188,11 @@ fn test_fields(samples: &[SampledCluster], calls: &mut Calls) {
         annotations.map(|annotations| StoredForms::from_annotations(annotations).0.is_empty()),
     );
 
+    let has_all = |sample: &SampledCluster| {
+        sample.summary.profiles().len() == sample.cluster.spec.profiles.len()
+    };
+    calls.test(&SUMMARY_PROFILES, samples.iter().map(has_all));
+
     let is_generated = |sample: &SampledCluster| {
         let name = cluster_of_api_server_dns_name(api_host(sample)?);
         Some(name == Some(&sample.cluster.metadata.name))
@@ -167,6 +208,7 @@ async fn test_routes(samples: &[SampledCluster], calls: &mut Calls) {
     const EVENT_COUNT: usize = 20;
     let mut event_results = Vec::new();
     let mut repave_results = Vec::new();
+    let mut kubeconfig_results = Vec::new();
 
     for sample in samples {
         let handle = sample.palette.cluster(&sample.cluster.metadata.uid);
@@ -187,10 +229,36 @@ async fn test_routes(samples: &[SampledCluster], calls: &mut Calls) {
         {
             repave_results.extend(is_offered(&handle.repave().await));
         }
+
+        // The response is a credential, so one cluster is enough.
+        if sample.is_running() && kubeconfig_results.is_empty() {
+            kubeconfig_results.extend(is_offered(&handle.admin_kubeconfig().await));
+        }
     }
 
     calls.test(&EVENTS, event_results);
     calls.test(&REPAVE_STATUS, repave_results);
+    calls.test(&ADMIN_KUBECONFIG, kubeconfig_results);
+}
+
+fn test_pool_sizes(samples: &[SampledCluster], calls: &mut Calls) {
+    let mut results = Vec::new();
+    for sample in samples {
+        for pool in sample
+            .config
+            .iter()
+            .flat_map(|config| &config.spec.node_pools)
+        {
+            let machines = sample.machines.iter();
+            let nodes = count(machines.filter(|(name, machine)| {
+                *name == pool.name && machine.state() == Some(&MachineState::Running)
+            }));
+            // One further node may belong to a rolling update.
+            let bounds = autoscaling_bounds(pool).filter(|(min, _)| nodes > min + 1);
+            results.extend(bounds.map(|(min, _)| pool.size > min));
+        }
+    }
+    calls.test(&AUTOSCALED_SIZE, results);
 }
 
 fn test_nodes(samples: &[SampledCluster], calls: &mut Calls) {
@@ -199,6 +267,12 @@ fn test_nodes(samples: &[SampledCluster], calls: &mut Calls) {
     let is_running = |machine: &&Machine| machine.state() == Some(&MachineState::Running);
     let running = machines.clone().filter(is_running);
 
+    calls.test(
+        &NODE_HOSTNAME,
+        running
+            .clone()
+            .map(|machine| !machine.spec.hostname.is_empty()),
+    );
     calls.test(
         &NODE_READINESS,
         running.map(|machine| reported_readiness(machine).is_some()),

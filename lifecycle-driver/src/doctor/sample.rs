@@ -15,6 +15,7 @@ pub(super) const SAMPLE_SIZE: usize = 5;
 pub(super) struct SampledCluster {
     /// A client for the cluster's project.
     pub(super) palette: Client,
+    pub(super) summary: ClusterSummary,
     pub(super) cluster: Cluster,
     pub(super) overview: Option<ClusterOverview>,
     pub(super) config: Option<CloudConfig>,
@@ -67,6 +68,7 @@ async fn read_cluster(palette: &Client, summary: &ClusterSummary) -> Option<Samp
     Some(SampledCluster {
         overview: handle.overview().await.ok(),
         palette,
+        summary: summary.clone(),
         cluster,
         config,
         machines,

@@ -5,24 +5,23 @@ use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use maas_client::{Client, EventFilter, Machine, MachineFilter};
+use maas_client::{Client, EventPosition, Machine, MachineFilter};
 use sdk_transport::Error;
 use tokio::sync::Mutex;
 
 /// Maximum number of filter values in one request, whose request line is limited to 8 KiB.
 pub(crate) const MAX_FILTER_VALUES: usize = 100;
-const EVENT_PAGE_SIZE: u16 = 1000;
 
 /// A position in the MAAS event log.
 #[derive(Debug, Default)]
 pub(crate) struct EventCursor {
-    last_id: Option<i64>,
+    position: EventPosition,
     is_behind: bool,
 }
 
 impl EventCursor {
     pub(crate) const fn is_started(&self) -> bool {
-        self.last_id.is_some()
+        self.position.is_started()
     }
 
     /// Whether the last poll may have missed events, because it was the first, failed, or filled its page.
@@ -32,20 +31,11 @@ impl EventCursor {
 
     /// Returns the system IDs in the events since the last poll.
     pub(crate) async fn poll(&mut self, maas: &Client) -> Result<BTreeSet<String>, Error> {
-        let filter = EventFilter::new().level("DEBUG");
-        let filter = match self.last_id {
-            Some(last_id) => filter.after(last_id).limit(EVENT_PAGE_SIZE.into()),
-            None => filter.limit(1),
-        };
         self.is_behind = true;
-        let events = maas.events().query(&filter).await?.events;
-        self.is_behind = !self.is_started() || events.len() >= EVENT_PAGE_SIZE.into();
-        self.last_id = events
-            .iter()
-            .map(|event| event.id)
-            .max()
-            .max(self.last_id)
-            .or(Some(0));
+        let now = maas.clock().now();
+        let page = maas.events().query(&self.position.filter()).await?.events;
+        self.is_behind = !self.is_started() || EventPosition::is_full(&page);
+        let events = self.position.advance(page, now);
         Ok(events
             .into_iter()
             .map(|event| event.node)

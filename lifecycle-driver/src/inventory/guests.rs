@@ -127,7 +127,7 @@ impl Guests {
 
         let message = "this change replaces VM hosts, and waits until their worker VMs are removed";
         let error = self.host_in_use_error(replaced, message, |_| true)?;
-        let hint = "scale the worker pools on these hosts to 0 first; the MAAS provider moves only control plane VMs";
+        let hint = "remove the worker pools on these hosts first; the MAAS provider moves only control plane VMs";
         Some(Problem::from_error(&error.with_hint(hint)).into_warning())
     }
 

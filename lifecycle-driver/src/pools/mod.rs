@@ -9,6 +9,8 @@ mod observe;
 mod plan;
 mod store;
 
+#[doc(hidden)]
+pub use self::context::error_codes::LEFT_ALONE;
 pub use self::context::error_codes::OUTSIDE_WINDOW;
 pub use self::plan::windows::WAITING_FOR_WINDOW;
 pub(crate) use self::plan::windows::schedule_of_plan;

@@ -25,6 +25,8 @@ pub(crate) struct Site {
 pub(crate) enum Version {
     #[serde(rename = "3.4")]
     V3_4,
+    #[serde(rename = "3.6")]
+    V3_6,
     #[default]
     #[serde(rename = "3.7")]
     V3_7,
@@ -67,10 +69,14 @@ impl Site {
                 User,
             ],
         };
-        Self {
-            maas,
-            role: roles[usize::from(numbers.u8(..5))],
-        }
+        let role = roles[usize::from(numbers.u8(..5))];
+        // These two versions have the same rights, so they share their part of the histories.
+        let maas = if maas == Version::V3_7 && numbers.bool() {
+            Version::V3_6
+        } else {
+            maas
+        };
+        Self { maas, role }
     }
 
     /// Sets the version and the role, after an administrator has prepared the region.

@@ -611,7 +611,9 @@ impl MachineHandle {
                 Some(true) => {
                     let held = HeldMachines::new(&self.client);
                     held.add(&begun);
-                    held.finish(Box::pin(self.wait_deployed(&WaitOptions::new())).await)
+                    held.finish(
+                        Box::pin(self.wait_for_deployment(Some(&begun), &WaitOptions::new())).await,
+                    )
                 }
                 _ => Ok(begun),
             };
@@ -650,8 +652,8 @@ impl MachineHandle {
         if options.wait != Some(true) {
             return Ok(begun);
         }
-        let released = Box::pin(self.wait_released(&WaitOptions::new())).await?;
-        // MAAS deletes a virtual machine that it composed on demand when the machine is released.
+        let released = Box::pin(self.wait_for_release(Some(&begun), &WaitOptions::new())).await?;
+        // MAAS deletes a virtual machine that it composed on demand, and hides a machine that another user has allocated.
         Ok(released.unwrap_or(begun))
     }
 

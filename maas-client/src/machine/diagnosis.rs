@@ -8,13 +8,16 @@ use sdk_transport::{
     definition::{calls, model},
 };
 
-use super::{Machine, MachineHandle, NodeStatus, ScriptStatus};
+use super::{Machine, MachineHandle, NodeStatus, PowerState, ScriptStatus};
+use crate::compatibility::ServerVersion;
 use crate::{Event, EventFilter, ResultType, ScriptResultFilter};
 
 /// Maximum number of bytes to keep from the end of a script's output.
 const MAX_OUTPUT_BYTES: usize = 2000;
 /// The text that MAAS reports instead of a reason when an installation fails.
 const SEE_INSTALL_LOG_TEXT: &str = "refer to the installation log";
+/// The type of the event that has the reason for a failure.
+const FAILURE_EVENT: &str = "Marking node failed";
 /// The installer's log, as MAAS names it.
 const INSTALLATION_LOG: &str = "install.log";
 /// The number of final log lines that show a failure: the command, its exit code and its output.
@@ -153,7 +156,9 @@ impl MachineHandle {
             .filter(|result| {
                 // MAAS marks the log as passed if it was uploaded before the deployment failed.
                 let is_log = result.name.ends_with(INSTALLATION_LOG);
-                let ended_badly = is_log && machine.status == NodeStatus::FailedDeployment;
+                let has_run = result.status != ScriptStatus::Pending;
+                let ended_badly =
+                    is_log && has_run && machine.status == NodeStatus::FailedDeployment;
                 (result.status.is_failed() || ended_badly) && !result.suppressed
             })
             .map(|result| FailedScript {
@@ -165,16 +170,48 @@ impl MachineHandle {
             })
             .collect();
 
+        let reason =
+            if lacks_recorded_failure(machine, &events, &failed) && self.fails_silently().await {
+                silent_failure_reason(machine)
+            } else {
+                failure_reason(&clean(machine.reason().unwrap_or_default()), &failed)
+            };
         Diagnosis {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
             status_name: machine.status_name.clone(),
-            reason: failure_reason(&clean(machine.reason().unwrap_or_default()), &failed),
+            reason,
             failed_scripts: failed,
             events,
             ..Diagnosis::default()
         }
     }
+
+    async fn fails_silently(&self) -> bool {
+        let version = self.client.server_version().await;
+        version.is_ok_and(ServerVersion::fails_deployments_silently)
+    }
+}
+
+/// Returns whether a deployment has failed, although neither an event since its start nor a script says so.
+fn lacks_recorded_failure(machine: &Machine, events: &[Event], failed: &[FailedScript]) -> bool {
+    let mut since_start = events.iter().take_while(|event| event.kind != "Deploying");
+    let message = machine.status_message.as_deref().unwrap_or_default();
+    machine.status == NodeStatus::FailedDeployment
+        && !message.starts_with(FAILURE_EVENT)
+        && since_start.all(|event| event.kind != FAILURE_EVENT)
+        && failed.iter().all(|script| !script.status.is_failed())
+}
+
+/// The power state is the only evidence. The machine's `error_description` is that of an earlier failure.
+fn silent_failure_reason(machine: &Machine) -> String {
+    let evidence = match machine.power_state {
+        PowerState::On => "the machine is powered on, so the deployment has probably timed out",
+        _ => "the machine is not known to be powered on, so check its BMC",
+    };
+    format!(
+        "MAAS 3.6 records no reason if a BMC does not respond or a deployment times out; {evidence}"
+    )
 }
 
 /// Returns the reason from MAAS, or the last log lines if that reason only refers to the log.

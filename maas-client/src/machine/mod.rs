@@ -24,6 +24,7 @@ mod power_references;
 mod release_singly;
 mod reserved;
 mod status;
+mod tracker;
 mod user_data;
 mod user_data_problems;
 mod wait;

@@ -334,6 +334,12 @@ impl Machine {
 
     /// Returns the message from MAAS that explains the machine's status, or `None` if there is none.
     pub fn reason(&self) -> Option<&str> {
+        // MAAS 3.6 has recorded nothing since the start, so `error_description` belongs to an earlier failure.
+        if self.status == NodeStatus::FailedDeployment
+            && self.status_message.as_deref() == Some("Deploying")
+        {
+            return None;
+        }
         [
             Some(self.error_description.as_str()),
             self.status_message.as_deref(),

@@ -6,19 +6,20 @@ use std::{
     time::Duration,
 };
 
-use jiff::Timestamp;
 use sdk_transport::{
     Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message, warning,
 };
 use tokio::sync::Mutex;
 
+use super::tracker::{MachineTracker, Sighting};
 use super::{Diagnosis, Machine, MachineHandle, NodeStatus, PowerState};
 use crate::failure::is_gone;
-use crate::feed::FULL_POLL_INTERVAL;
 use crate::{ScriptResultParts, ScriptStatus};
 
 /// The timeout for the slowest operations: erasing a large disk, and burn-in tests.
 pub(crate) const SLOW_OPERATION_TIMEOUT: Duration = Duration::from_secs(2 * 24 * 3600);
+
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(3600);
 
 /// Whether a status completes, continues or fails a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,19 +29,42 @@ enum Verdict {
     Failed,
 }
 
+/// What a wait is for, apart from the status.
+#[derive(Clone, Copy)]
+struct Goal<'a> {
+    /// Such as `deployed`.
+    name: &'a str,
+    /// What it means that the machine was released and allocated again. With `Pending`, the status still decides.
+    if_reallocated: Verdict,
+    /// The machine as it was before the wait.
+    earlier: Option<&'a Machine>,
+}
+
+impl<'a> Goal<'a> {
+    const fn new(name: &'a str, if_reallocated: Verdict) -> Self {
+        Self {
+            name,
+            if_reallocated,
+            earlier: None,
+        }
+    }
+
+    const fn after(self, earlier: Option<&'a Machine>) -> Self {
+        Self { earlier, ..self }
+    }
+}
+
 #[calls(noun = "machine", part = "wait")]
 impl MachineHandle {
     /// Waits until the machine is Deployed.
     ///
     /// # Errors
     /// [`FailedState`](crate::ErrorKind::FailedState), with the reason from MAAS, if the deployment failed or was
-    /// aborted, or the machine is being released. [`Timeout`](crate::ErrorKind::Timeout), with the last status, if the
+    /// aborted, or the machine is released. [`Timeout`](crate::ErrorKind::Timeout), with the last status, if the
     /// wait times out. [`Cancelled`](crate::ErrorKind::Cancelled) if the wait is cancelled. Also the errors of
     /// [`MachineHandle::get`].
     pub async fn wait_deployed(&self, options: &WaitOptions) -> Result<Machine, Error> {
-        let began = AtomicBool::new(false);
-        self.wait_for_verdict("deployed", options, |status| deploy_verdict(status, &began))
-            .await
+        self.wait_for_deployment(None, options).await
     }
 
     /// Waits until the machine is Ready, for example after commissioning.
@@ -48,7 +72,7 @@ impl MachineHandle {
     /// # Errors
     /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_ready(&self, options: &WaitOptions) -> Result<Machine, Error> {
-        self.wait_for_verdict("ready", options, |status| {
+        self.wait_for_verdict(Goal::new("ready", Verdict::Pending), options, |status| {
             status_verdict(status, NodeStatus::Ready)
         })
         .await
@@ -64,7 +88,11 @@ impl MachineHandle {
         let mut options = options.clone();
         options.timeout = options.timeout.or(Some(SLOW_OPERATION_TIMEOUT));
         let machine = self
-            .wait_for_verdict("tested", &options, test_verdict)
+            .wait_for_verdict(
+                Goal::new("tested", Verdict::Pending),
+                &options,
+                test_verdict,
+            )
             .await?;
         Box::pin(self.check_not_aborted(&machine)).await?;
         Ok(machine)
@@ -107,32 +135,14 @@ impl MachineHandle {
         }
     }
 
-    /// Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
-    /// that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
+    /// Waits until the machine has been released. Another user may have allocated it again by then. Returns `None` if
+    /// MAAS then hides the machine, or has deleted it, as happens to a VM that MAAS composed for the allocation. While
+    /// disks are being erased, the default timeout is 2 days.
     ///
     /// # Errors
     /// The same errors as [`MachineHandle::wait_deployed`].
     pub async fn wait_released(&self, options: &WaitOptions) -> Result<Option<Machine>, Error> {
-        let erasing = |status| match release_verdict(status) {
-            // Zeroing a large disk can take more than a day, so continue below with a longer timeout.
-            Verdict::Pending if status == NodeStatus::DiskErasing && options.timeout.is_none() => {
-                Verdict::Reached
-            }
-            other => other,
-        };
-        let seen = match self.wait_for_verdict("released", options, erasing).await {
-            Ok(machine) if machine.status == NodeStatus::DiskErasing => {
-                let longer = options.clone().timeout(SLOW_OPERATION_TIMEOUT);
-                self.wait_for_verdict("released", &longer, release_verdict)
-                    .await
-            }
-            other => other,
-        };
-        match seen {
-            Ok(machine) => Ok(Some(machine)),
-            Err(error) if is_gone(&error) => Ok(None),
-            Err(error) => Err(error),
-        }
+        self.wait_for_release(None, options).await
     }
 
     /// Waits until the machine has the given status.
@@ -145,8 +155,10 @@ impl MachineHandle {
         status: NodeStatus,
         options: &WaitOptions,
     ) -> Result<Machine, Error> {
-        self.wait_for_verdict(status.name(), options, |now| status_verdict(now, status))
-            .await
+        self.wait_for_verdict(Goal::new(status.name(), Verdict::Pending), options, |now| {
+            status_verdict(now, status)
+        })
+        .await
     }
 
     /// Waits until the machine reaches the given power state. Each poll queries the BMC.
@@ -195,32 +207,97 @@ impl MachineHandle {
     }
 }
 
-/// The cached machine, and the last event before it was read.
-struct CachedMachine {
-    machine: Machine,
-    change: i64,
-    at: Timestamp,
-}
-
 impl MachineHandle {
+    /// Like [`Self::wait_released`]. `begun` is the response to the release, which names the former owner.
+    pub(super) async fn wait_for_release(
+        &self,
+        begun: Option<&Machine>,
+        options: &WaitOptions,
+    ) -> Result<Option<Machine>, Error> {
+        let erasing = |status| match release_verdict(status) {
+            // Zeroing a large disk can take more than a day, so continue below with a longer timeout.
+            Verdict::Pending if status == NodeStatus::DiskErasing && options.timeout.is_none() => {
+                Verdict::Reached
+            }
+            other => other,
+        };
+        let goal = Goal::new("released", Verdict::Reached).after(begun);
+        let seen = match self.poll_until(goal, options, erasing).await {
+            Ok(Some(machine)) if machine.status == NodeStatus::DiskErasing => {
+                let longer = options.clone().timeout(SLOW_OPERATION_TIMEOUT);
+                self.poll_until(goal.after(Some(&machine)), &longer, release_verdict)
+                    .await
+            }
+            other => other,
+        };
+        match seen {
+            Err(error) if is_gone(&error) => Ok(None),
+            seen => seen,
+        }
+    }
+
+    /// Like [`Self::wait_deployed`]. `begun` is the response to the request, which names the owner.
+    pub(super) async fn wait_for_deployment(
+        &self,
+        begun: Option<&Machine>,
+        options: &WaitOptions,
+    ) -> Result<Machine, Error> {
+        let began = AtomicBool::new(false);
+        let goal = Goal::new("deployed", Verdict::Failed).after(begun);
+        self.wait_for_verdict(goal, options, |status| deploy_verdict(status, &began))
+            .await
+    }
+
     async fn wait_for_verdict(
         &self,
-        goal: &str,
+        goal: Goal<'_>,
         options: &WaitOptions,
         verdict_on: impl Fn(NodeStatus) -> Verdict,
     ) -> Result<Machine, Error> {
-        let subject = format!("{} {goal}", self.system_id.describe());
+        let machine = self.poll_until(goal, options, verdict_on).await?;
+        machine.ok_or_else(|| self.reallocated_error(goal))
+    }
+
+    /// Returns `None` if the goal is reached, and MAAS hides the machine.
+    async fn poll_until(
+        &self,
+        goal: Goal<'_>,
+        options: &WaitOptions,
+        verdict_on: impl Fn(NodeStatus) -> Verdict,
+    ) -> Result<Option<Machine>, Error> {
+        let subject = format!("{} {}", self.system_id.describe(), goal.name);
         // Polls are cheap, so cap the backoff.
         let slowest = options.max_delay.min(Duration::from_secs(8));
-        let options = options.clone().delays(options.min_delay, slowest);
+        let timeout = options.timeout.unwrap_or(DEFAULT_TIMEOUT);
+        let options = options
+            .clone()
+            .delays(options.min_delay, slowest)
+            .timeout(timeout);
 
-        let seen: Mutex<Option<CachedMachine>> = Mutex::new(None);
+        let tracker = Mutex::new(MachineTracker::new(self, goal.earlier, timeout));
         let diagnosis: Mutex<Option<Diagnosis>> = Mutex::new(None);
         let poll = || async {
-            let machine = self.poll_machine(&seen).await?;
-            let state = machine.status_name.clone();
+            let Sighting {
+                machine,
+                is_reallocated,
+            } = tracker.lock().await.poll().await?;
+            let mut state = machine.as_ref().map_or_else(
+                || "hidden".to_owned(),
+                |machine| machine.status_name.clone(),
+            );
+            if is_reallocated {
+                match goal.if_reallocated {
+                    Verdict::Reached => return Ok(Observation::Reached(machine)),
+                    Verdict::Failed => return Err(self.reallocated_error(goal)),
+                    Verdict::Pending => state += " (allocated again during the wait)",
+                }
+            }
+            let Some(machine) = machine else {
+                return Ok(Observation::Pending { state });
+            };
+
             Ok(match verdict_on(machine.status) {
-                Verdict::Reached => Observation::Reached(machine),
+                Verdict::Reached => Observation::Reached(Some(machine)),
                 Verdict::Pending => Observation::Pending { state },
                 Verdict::Failed => {
                     *diagnosis.lock().await = Some(self.collect_diagnosis(&machine).await);
@@ -231,8 +308,8 @@ impl MachineHandle {
             })
         };
 
-        let goal = format!("{} to be {goal}", self.system_id.describe());
-        let waiter = self.client.waiter(&options, subject).waiting_for(goal);
+        let awaited = format!("{} to be {}", self.system_id.describe(), goal.name);
+        let waiter = self.client.waiter(&options, subject).waiting_for(awaited);
         let ended = with_wait_operation(waiter.wait(poll)).await;
 
         match (ended, diagnosis.into_inner()) {
@@ -248,26 +325,17 @@ impl MachineHandle {
         }
     }
 
-    /// Returns the machine. It is read again only after a status change event, or when the cached copy is old.
-    async fn poll_machine(&self, seen: &Mutex<Option<CachedMachine>>) -> Result<Machine, Error> {
-        let mut seen = seen.lock().await;
-        let system_id = self.system_id.presume(&self.client).await?;
-        // Some users lack permission to read events.
-        let change = self.client.last_status_event_id(&system_id).await.ok();
-        if let (Some(seen), Some(change)) = (&*seen, change)
-            && seen.change == change
-            && self.client.clock().since(seen.at) < FULL_POLL_INTERVAL
-        {
-            return Ok(seen.machine.clone());
-        }
-
-        let machine = self.get().await?;
-        *seen = Some(CachedMachine {
-            machine: machine.clone(),
-            change: change.unwrap_or_default(),
-            at: self.client.clock().now(),
-        });
-        Ok(machine)
+    fn reallocated_error(&self, goal: Goal<'_>) -> Error {
+        let message = format!(
+            "failed while waiting for {} to be {}: it was released and allocated again",
+            self.system_id.describe(),
+            goal.name
+        );
+        Error::new(ErrorKind::FailedState, message)
+            .with_hint(
+                "allocate another machine, because this machine now serves another user or process",
+            )
+            .with_operation("machine.wait")
     }
 }
 

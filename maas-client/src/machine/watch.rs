@@ -50,10 +50,10 @@ pub struct MachineChange {
     pub machine: Option<Machine>,
 }
 
-/// A watcher's position in the event log. The default is before the first event.
+/// A watcher's position in the feed of status changes. The default is before the first change.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EventCursor {
-    event: i64,
+    change: i64,
     full_poll: Timestamp,
 }
 
@@ -68,9 +68,9 @@ pub(super) enum ChangedMachines {
 impl EventCursor {
     /// Returns the current position. Machines that are read afterwards are at least as recent.
     pub(super) async fn at_latest_event(client: &Client) -> Result<Self, Error> {
-        let (event, _) = client.nodes_changed_since(i64::MAX).await?;
+        let (change, _) = client.nodes_changed_since(i64::MAX).await?;
         Ok(Self {
-            event,
+            change,
             full_poll: client.clock().now(),
         })
     }
@@ -80,7 +80,7 @@ impl EventCursor {
         &self,
         client: &Client,
     ) -> Result<(ChangedMachines, Self), Error> {
-        let (event, changed) = client.nodes_changed_since(self.event).await?;
+        let (change, changed) = client.nodes_changed_since(self.change).await?;
         let is_due = client.clock().since(self.full_poll) >= FULL_POLL_INTERVAL;
         let full_poll = if is_due {
             client.clock().now()
@@ -92,7 +92,7 @@ impl EventCursor {
         } else {
             ChangedMachines::These(changed)
         };
-        Ok((changed, Self { event, full_poll }))
+        Ok((changed, Self { change, full_poll }))
     }
 }
 

@@ -73,6 +73,31 @@ async fn interrupted_replacement_leaves_a_usable_image() {
     assert_eq!(usable_versions(&maas).await, [3]);
 }
 
+#[tokio::test(start_paused = true)]
+async fn keep_old_warns_if_maas_already_has_the_content() {
+    let (_testbed, maas) = start_testbed().await;
+    let replace = async |content| -> Vec<String> {
+        let (sender, warnings) = std::sync::mpsc::channel();
+        let collect = move |warning: &str| sender.send(warning.to_owned()).unwrap();
+        let options = UploadOptions::new().keep_old(false);
+        let call = async { upload(&maas, content, &options).await.unwrap() };
+        sdk_transport::warning::heard(collect, Box::pin(call)).await;
+        warnings.try_iter().collect()
+    };
+    for content in ["a", "bb"] {
+        upload(&maas, content, &UploadOptions::new()).await.unwrap();
+    }
+
+    let warnings = replace("bb").await;
+    assert!(warnings[0].contains("keeps its earlier versions"));
+    assert_eq!(usable_versions(&maas).await, [1, 2]);
+
+    for _ in 0..2 {
+        assert_eq!(replace("ccc").await, [""; 0]);
+        assert_eq!(usable_versions(&maas).await, [3]);
+    }
+}
+
 /// With two controllers, MAAS reports 50% both for one complete copy and for two halves (`BootResourceFile.sync_progress`).
 #[tokio::test]
 async fn upload_succeeds_only_when_the_image_is_complete() {

@@ -45,8 +45,11 @@ pub enum TestbedError {
     )]
     Files(std::io::Error),
     /// The simulator cannot act as this MAAS version.
-    #[error("cannot simulate MAAS \"{0}\": choose 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0")]
+    #[error("cannot simulate MAAS \"{0}\": choose 2.9, 3.2, 3.4 to 3.8, or 4.0")]
     UnknownVersion(String),
+    /// The variable that selects the strict rules has an unknown value.
+    #[error("PALETTE_MAAS_SIMULATE_STRICT must be 1, true, 0, false or empty")]
+    StrictVariable,
     /// The self-signed certificate could not be generated.
     #[error("cannot generate a certificate: {0}")]
     Tls(String),

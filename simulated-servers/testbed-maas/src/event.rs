@@ -62,6 +62,9 @@ pub(crate) struct Event {
     node: String,
     hostname: String,
     username: String,
+    /// When the transaction that has written the event commits, in microseconds.
+    #[serde(skip)]
+    visible_at: i64,
 }
 
 impl Event {
@@ -123,7 +126,17 @@ impl State {
             node: machine.system_id().to_owned(),
             hostname: machine.hostname().to_owned(),
             username: user.unwrap_or("unknown").to_owned(),
+            visible_at: self.now.saturating_add(self.event_delay),
         });
+    }
+}
+
+impl crate::Region {
+    /// Makes each new event visible only after this time, as with a transaction that commits late. With a shorter delay
+    /// afterwards, later IDs become visible first.
+    #[doc(hidden)]
+    pub fn delay_events(&self, delay: std::time::Duration) {
+        self.state().event_delay = i64::try_from(delay.as_micros()).unwrap_or(i64::MAX);
     }
 }
 
@@ -176,7 +189,8 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
     let is_wanted = |event: &&Event| {
         // Deleting a node also deletes its events.
         let node = state.node_index(&event.node).map(|at| &state.nodes[at]);
-        owner.is_none_or(|owner| event.username == owner)
+        event.visible_at <= state.now
+            && owner.is_none_or(|owner| event.username == owner)
             && is_wanted_level(event)
             && node.is_some_and(|node| {
                 ignores_nodes || node.is_visible_to(user) && is_wanted_node(node)

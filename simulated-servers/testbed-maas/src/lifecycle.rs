@@ -304,7 +304,12 @@ impl State {
             self.nodes[at].set("current_installation_result_id", result);
         }
 
-        if let Err(refusal) = self.check_addresses_available(at) {
+        let mut started = self.check_addresses_available(at);
+        // MAAS 3.5 powers the machine on before it responds. Later versions leave that to a workflow.
+        if self.version == Version::V3_5 {
+            started = started.and_then(|()| self.contact_bmc(at));
+        }
+        if let Err(refusal) = started {
             self.revert_failed_start(at, user);
             return Err(refusal);
         }
@@ -345,7 +350,10 @@ impl State {
             let minutes = self.setting("node_timeout");
             format!("Node operation 'Deploying' timed out after {minutes} minutes.")
         });
-        let reason = ordered.or(timeout).or_else(|| {
+        if let (None, Some(reason)) = (&ordered, &timeout) {
+            return self.fail_deployment_workflow(at, reason);
+        }
+        let reason = ordered.or_else(|| {
             (self.nodes[at].hardware_fault == HardwareFault::Fails).then(|| {
                 "Installation failed (refer to the installation log for more information)."
                     .to_owned()
@@ -457,12 +465,21 @@ impl State {
     /// Fails a deployment because the machine could not be powered on.
     fn handle_power_on_failure(&mut self, at: usize) {
         if self.nodes[at].status() == Status::Deploying {
-            self.mark_failed(
+            self.fail_deployment_workflow(
                 at,
-                Status::FailedDeployment,
                 "Power on for the node failed: simulated power failure",
             );
         }
+    }
+
+    /// Fails a deployment for which no installer has reported. MAAS 3.6 then changes the status, and nothing else.
+    fn fail_deployment_workflow(&mut self, at: usize, reason: &str) {
+        if self.version != Version::V3_6 {
+            return self.mark_failed(at, Status::FailedDeployment, reason);
+        }
+        let logged = self.events.len();
+        self.set_status(at, Status::FailedDeployment);
+        self.events.truncate(logged);
     }
 
     /// Gives every link of this mode an address of its subnet.

@@ -194,6 +194,8 @@ impl State {
         let machine = &mut self.nodes[at];
         if self.version <= Version::V3_4 {
             machine.set("ephemeral_deploy", false);
+        }
+        if self.version <= Version::V3_5 {
             machine.set("current_installation_result_id", Value::Null);
         }
         machine.agent_name.clear();
@@ -258,7 +260,7 @@ impl State {
         self.log_user_event(at, "User marking node broken", user, comment);
         let old_status = self.nodes[at].status();
         self.nodes[at].set("error_description", comment);
-        if self.version <= Version::V3_4 {
+        if self.version <= Version::V3_5 {
             self.nodes[at].set("owner", Value::Null);
         }
         if !old_status.is_releasable() {

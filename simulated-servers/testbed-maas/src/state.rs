@@ -111,6 +111,8 @@ pub(crate) struct State {
     pub(crate) last_event: u64,
     /// How far the times of events are ahead of UTC, in microseconds.
     pub(crate) utc_offset: i64,
+    /// The time after which a new event becomes visible, in microseconds.
+    pub(crate) event_delay: i64,
     pub(crate) sequences: Sequences,
     timers: BTreeMap<(i64, u64), Timer>,
     last_timer: u64,
@@ -261,6 +263,7 @@ impl State {
             nonces: Nonces::default(),
             last_event: events.last().map_or(0, |event| event.id),
             utc_offset: 0,
+            event_delay: 0,
             events,
             sequences: Sequences::new(beginning.seed),
             timers: BTreeMap::new(),

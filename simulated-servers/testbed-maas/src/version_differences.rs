@@ -1,12 +1,12 @@
 //! Endpoints, parameters and response fields that differ from MAAS 3.7.3. Handlers implement the differences in behavior.
 //!
-//! The sources are `tests/recordings/maas-older`, and MAAS's source at each release.
+//! The sources are `tests/recordings/maas-older`, recordings of 3.5.13 and 3.6.5, and MAAS's source at each release.
 
 use serde_json::Value;
 
 use super::call::Call;
 use super::reply::Reply;
-use super::version::Version::{self, V2_9, V3_2, V3_4, V3_7, V4_0};
+use super::version::Version::{self, V2_9, V3_2, V3_4, V3_5, V3_6, V3_7, V4_0};
 
 /// The negated filters that MAAS had before 3.3, which added `not_` to all others.
 const OLD_NEGATED_FILTERS: [&str; 9] = [
@@ -26,7 +26,7 @@ impl Version {
     pub(crate) fn has_path(self, path: &str) -> bool {
         match path.split('/').next().unwrap_or_default() {
             "groups" => self > V3_7,
-            "reservedips" => self >= V3_7,
+            "reservedips" => self >= V3_6,
             "vm-clusters" => self >= V3_2,
             _ => true,
         }
@@ -40,7 +40,9 @@ impl Version {
         self >= match name {
             "workload_annotations" | "last_sync" | "next_sync" | "sync_interval" => V3_2,
             "enable_hw_sync" | "ephemeral_deploy" => V3_4,
-            "enable_kernel_crash_dump" | "error_description" | "is_dpu" => V3_7,
+            "error_description" => V3_5,
+            "enable_kernel_crash_dump" => V3_6,
+            "is_dpu" => V3_7,
             _ => V2_9,
         }
     }

@@ -106,9 +106,14 @@ pub(crate) async fn handle_request(
             })
         }
         ("GET", ["palette"]) => Ok(json_response(&shared.palette.control_info_json())),
-        ("PUT", ["palette"]) => parse_body(body).map(|settings| {
-            shared.palette.apply_settings(&settings);
-            json_response(&shared.palette.control_info_json())
+        ("PUT", ["palette"]) => parse_body(body).and_then(|settings| {
+            shared.palette.apply_settings(&settings).map_err(|error| {
+                control_error(
+                    StatusCode::UNPROCESSABLE_ENTITY,
+                    format!("invalid request body: {error}"),
+                )
+            })?;
+            Ok(json_response(&shared.palette.control_info_json()))
         }),
         _ => Err(route_error(&names)),
     };

@@ -1,4 +1,4 @@
-//! Environment variables and files that point other processes to the simulated servers.
+//! Environment variables that configure the simulated servers, and those that point other processes to them.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -6,6 +6,16 @@ use std::sync::OnceLock;
 use tempfile::TempDir;
 
 use crate::{Testbed, TestbedError};
+
+/// Returns whether the environment selects the strict rules for Palette.
+pub(crate) fn is_strict() -> Result<bool, TestbedError> {
+    let value = std::env::var_os("PALETTE_MAAS_SIMULATE_STRICT").unwrap_or_default();
+    match &*value.to_string_lossy().to_lowercase() {
+        "1" | "true" => Ok(true),
+        "" | "0" | "false" => Ok(false),
+        _ => Err(TestbedError::StrictVariable),
+    }
+}
 
 /// The temporary directory for the files. It is created on first use and removed with the servers.
 #[derive(Default)]

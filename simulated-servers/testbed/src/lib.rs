@@ -83,6 +83,7 @@ pub struct TestbedBuilder {
     is_in_process: bool,
     tls: bool,
     healthy: bool,
+    strict: Option<bool>,
     maas_version: Option<String>,
     machines: usize,
     timings: Timings,
@@ -160,7 +161,15 @@ impl TestbedBuilder {
         self
     }
 
-    /// Sets the MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0. Default: 3.7.
+    /// Makes the simulated Palette do everything that public sources say of a real one: see [`palette::Rules::strict`].
+    /// Default: off, unless the environment variable `PALETTE_MAAS_SIMULATE_STRICT` is `1` or `true`.
+    #[must_use]
+    pub fn strict(mut self, strict: bool) -> Self {
+        self.strict = Some(strict);
+        self
+    }
+
+    /// Sets the MAAS version to simulate: 2.9, 3.2, 3.4 to 3.8, or 4.0. Default: 3.7.
     #[must_use]
     pub fn maas_version(mut self, version: impl Into<String>) -> Self {
         self.maas_version = Some(version.into());
@@ -238,11 +247,13 @@ impl TestbedBuilder {
     /// - The speed is not a positive number, or is combined with virtual time.
     /// - There are too many machines.
     /// - The MAAS version cannot be simulated.
+    /// - `PALETTE_MAAS_SIMULATE_STRICT` has an unknown value.
     /// - The port is in use.
     /// - The certificate cannot be generated.
     /// - A path passed to [`objects`](Self::objects) is not a MAAS list endpoint.
     pub fn start(self) -> BoxFuture<'static, Result<Testbed, TestbedError>> {
         Box::pin(async move {
+            let is_strict = self.strict.map_or_else(environment::is_strict, Ok)?;
             let start = self.start_time.unwrap_or_else(Timestamp::now);
             let clock = SimClock::new(start, self.speed)?;
             let tasks = TaskTracker::new();
@@ -299,6 +310,11 @@ impl TestbedBuilder {
                 seed: self.seed,
                 origin: Arc::clone(&origin),
                 authority: ca_pem.as_deref().map(Arc::from),
+                rules: if is_strict {
+                    palette::Rules::strict()
+                } else {
+                    palette::Rules::default()
+                },
                 tasks: tasks.clone(),
                 stop: stop.clone(),
             });
@@ -420,6 +436,7 @@ impl Testbed {
             is_in_process: false,
             tls: false,
             healthy: false,
+            strict: None,
             maas_version: None,
             machines: 0,
             timings: Timings::default(),

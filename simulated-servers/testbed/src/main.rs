@@ -45,7 +45,10 @@ struct Arguments {
     /// Start without the recorded faults: all machines work, the rack controller can serve DHCP, and a boot source exists
     #[arg(long)]
     healthy: bool,
-    /// MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0
+    /// Make Palette do everything that public sources say of a real one
+    #[arg(long)]
+    strict: bool,
+    /// MAAS version to simulate: 2.9, 3.2, 3.4 to 3.8, or 4.0
     #[arg(long, default_value = "3.7", value_name = "VERSION")]
     maas_version: String,
     /// Start with the simulated clock paused
@@ -90,6 +93,9 @@ async fn main() -> ExitCode {
         .healthy(arguments.healthy)
         .maas_version(arguments.maas_version)
         .paused(arguments.paused);
+    if arguments.strict {
+        builder = builder.strict(true);
+    }
     if arguments.tls {
         builder = builder.tls();
     }

@@ -2547,8 +2547,8 @@ class MachineHandle(Handle):
 
         Raises:
             `FailedStateError`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
-                being released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the
-                wait is cancelled. Also the errors of `MachineHandle.get`.
+                released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the wait is
+                cancelled. Also the errors of `MachineHandle.get`.
         """
         return self._client.invoke("MachineHandle.wait_deployed", {
             "system_id": self.system_id,
@@ -2626,8 +2626,9 @@ class MachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine | None:
-        """Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
-        that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
+        """Waits until the machine has been released. Another user may have allocated it again by then. Returns `None`
+        if MAAS then hides the machine, or has deleted it, as happens to a VM that MAAS composed for the allocation.
+        While disks are being erased, the default timeout is 2 days.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
@@ -3935,8 +3936,8 @@ class AsyncMachineHandle(Handle):
 
         Raises:
             `FailedStateError`, with the reason from MAAS, if the deployment failed or was aborted, or the machine is
-                being released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the
-                wait is cancelled. Also the errors of `MachineHandle.get`.
+                released. `TimeoutError`, with the last status, if the wait times out. `CancelledError` if the wait is
+                cancelled. Also the errors of `MachineHandle.get`.
         """
         return await self._client.invoke("MachineHandle.wait_deployed", {
             "system_id": self.system_id,
@@ -4016,8 +4017,9 @@ class AsyncMachineHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Machine | None:
-        """Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM
-        that MAAS composed for the allocation. While disks are being erased, the default timeout is 2 days.
+        """Waits until the machine has been released. Another user may have allocated it again by then. Returns `None`
+        if MAAS then hides the machine, or has deleted it, as happens to a VM that MAAS composed for the allocation.
+        While disks are being erased, the default timeout is 2 days.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated

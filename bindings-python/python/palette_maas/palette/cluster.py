@@ -1373,7 +1373,8 @@ class ClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` until the overview's `has_kube_config` is true.
+            `NotFoundError` until the overview's `has_kube_config` is true. `ForbiddenError` without
+                `cluster.adminKubeconfigDownload`, which editors and viewers lack.
         """
         return self._client.invoke("ClusterHandle.admin_kubeconfig", {"uid": self.uid}, timeout)
 
@@ -3530,7 +3531,8 @@ class AsyncClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `NotFoundError` until the overview's `has_kube_config` is true.
+            `NotFoundError` until the overview's `has_kube_config` is true. `ForbiddenError` without
+                `cluster.adminKubeconfigDownload`, which editors and viewers lack.
         """
         return await self._client.invoke("ClusterHandle.admin_kubeconfig", {"uid": self.uid}, timeout)
 

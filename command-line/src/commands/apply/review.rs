@@ -1,7 +1,7 @@
 //! Shows the plans of `apply`, and gets their approval.
 
 use lifecycle_driver::any::{AnyOutcome, AnyPreview};
-use lifecycle_driver::pools::OUTSIDE_WINDOW;
+use lifecycle_driver::pools::{LEFT_ALONE, OUTSIDE_WINDOW};
 use lifecycle_driver::progress::count_planned_replacements;
 use lifecycle_driver::stepwise::{ApplyApproval, ReviewedPlan, RunEstimate, SetMember};
 use lifecycle_driver::{PlanView, Problem, TOO_MANY_LOST};
@@ -71,9 +71,9 @@ impl<'a> Review<'a> {
                 _ => continue,
             };
             warnings.retain(|warning| {
-                self.shown_warnings
-                    .iter()
-                    .all(|shown| shown.message != warning.message)
+                let mut shown = self.shown_warnings.iter();
+                // The result's last line names these members.
+                warning.code == LEFT_ALONE || shown.all(|shown| shown.message != warning.message)
             });
         }
     }

@@ -48,9 +48,12 @@ pub(crate) struct SimulateArguments {
     /// Add machines until the region has COUNT (maximum: 25000)
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "COUNT", help_heading = SIMULATION)]
     machines: usize,
-    /// MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0
+    /// MAAS version to simulate: 2.9, 3.2, 3.4 to 3.8, or 4.0
     #[arg(long, default_value = "3.7", value_name = "VERSION", help_heading = SIMULATION)]
     maas_version: String,
+    /// Make Palette do everything that public sources say of a real one, which PALETTE_MAAS_SIMULATE_STRICT=1 does too
+    #[arg(long, help_heading = SIMULATION)]
+    strict: bool,
     /// Load a region snapshot that `twin save` wrote
     #[arg(long, value_name = "FILE", help_heading = SIMULATION)]
     like: Option<PathBuf>,
@@ -148,6 +151,9 @@ async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Vari
         .machines(arguments.machines)
         .maas_version(&arguments.maas_version)
         .healthy(true);
+    if arguments.strict {
+        builder = builder.strict(true);
+    }
     if arguments.tls {
         builder = builder.tls();
     }
@@ -231,6 +237,7 @@ async fn start_in_background(
     let mut words = first.to_vec();
     words.extend(["simulate".into(), "--answer".into(), file.clone().into()]);
     words.extend(options.map(OsString::from));
+    words.extend(arguments.strict.then(|| "--strict".into()));
     words.extend(arguments.tls.then(|| "--tls".into()));
     if let Some(like) = &arguments.like {
         words.extend(["--like".into(), like.into()]);

@@ -44,3 +44,20 @@ async fn dns_name_can_be_given_in_two_parts() {
         .await;
     assert!(created.contains("shop.lab.test"), "{created}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn script_parameter_is_sent_and_a_misspelled_argument_is_named() {
+    let shell = Shell::start().await;
+    let test = "maas machine test node01 testing_scripts=smartctl-validate";
+
+    let error = shell.fail(&format!("{test} enable_shh=1")).await;
+    assert!(error.contains("`enable_shh=***`"), "{error}");
+    assert!(error.contains("--parameters"), "{error}");
+
+    shell
+        .succeed(&format!("{test} smartctl-validate_storage=sda"))
+        .await;
+    let requests = shell.testbed.history().requests();
+    let mut bodies = requests.iter().map(|request| &request.body);
+    assert!(bodies.any(|body| body.contains("smartctl-validate_storage")));
+}

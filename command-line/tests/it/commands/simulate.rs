@@ -125,3 +125,13 @@ async fn simulate_stop_finds_the_simulator_by_maas_or_palette_url() {
         testbed.asked_to_stop().await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn invalid_strict_variable_is_named() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut start = cli(folder.path(), &["simulate"]);
+    start.env("PALETTE_MAAS_SIMULATE_STRICT", "maybe");
+    let (code, _, error) = run(start).await;
+    assert_ne!(code, 0);
+    assert!(error.contains("PALETTE_MAAS_SIMULATE_STRICT"), "{error}");
+}

@@ -285,3 +285,22 @@ async fn list_shows_machine_pools_to_people_and_only_clusters_to_scripts() {
     );
     assert_eq!(shell.succeed("status -o json").await.trim(), "[]");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn list_shows_the_kubernetes_version_if_a_summary_names_only_an_add_on() {
+    let shell = crate::support::Shell::start().await;
+    let mut rules = shell.testbed.palette().rules();
+    rules.summaries_name_one_profile = true;
+    shell.testbed.palette().set_rules(rules);
+    shell.write(
+        "web.yaml",
+        "name: web\nversion: 1.0.0\ntype: add-on\npacks: [{name: nginx, version: 1.13.1}]\n",
+    );
+    shell.succeed("init cluster").await;
+    let document = shell.read("cluster.yaml") + "addon_profiles: [{name: web, version: 1.0.0}]\n";
+    shell.write("cluster.yaml", &document);
+    shell.succeed("apply web.yaml cluster.yaml --yes").await;
+
+    let clusters = shell.succeed("status").await;
+    assert!(clusters.contains(" 1.3"), "{clusters}");
+}

@@ -26,6 +26,7 @@ use crate::palette::plan::profiles::ranges::check_range_overlaps;
 use crate::palette::plan::sections::cluster_settings::{check_managed_by_palette, check_tag_keys};
 use crate::palette::plan::sections::node_pools::ignored_field_warnings;
 use crate::palette::plan::sections::profile::validate_profile;
+use crate::palette::plan::vendor_limits::{name_warning, setting_warnings};
 use crate::palette::plan::zones::missing_zones_warnings;
 use crate::palette::store::cluster::build_warning;
 use crate::palette::store::packs::{
@@ -81,7 +82,17 @@ pub(crate) async fn run_preflight_checks(
     maas: &Result<Option<MaasInventory>, Error>,
     palette: &Result<PaletteInventory, Error>,
 ) -> Preflight {
-    let mut checks = vec![check_cluster_document(document)];
+    let exists = palette
+        .as_ref()
+        .is_ok_and(|palette| matches!(palette.cluster, Ok(Some(_))));
+    let mut own = check_cluster_document(document);
+    // The plan of an existing cluster warns only about the settings that change.
+    if !exists {
+        own.problems.extend(name_warning(document));
+        own.problems.extend(setting_warnings(document, None));
+        own = Check::new(own.name, own.summary, own.problems);
+    }
+    let mut checks = vec![own];
     match maas {
         Ok(None) => checks.push(Check::skipped(CheckName::MaasKey, resources::REQUIRES_MAAS)),
         Ok(Some(inventory)) => {

@@ -139,6 +139,7 @@ impl ClusterNodes for PaletteNodes<'_> {
         } else {
             self.watch.poll_initial_status().await?
         };
+        self.stored.count_autoscaled_nodes(&status);
 
         let pools = self.stored.pools.iter().map(|pool| {
             let (min_size, max_size) = autoscaling_bounds(pool).unwrap_or((pool.size, pool.size));

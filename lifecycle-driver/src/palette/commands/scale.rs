@@ -26,6 +26,7 @@ use crate::palette::plan::maintenance::read_protections;
 use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::validation::overridable;
+use crate::palette::plan::vendor_limits::empty_pool_warning;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::palette::store::node_pool_spec::gb_to_gib;
@@ -107,7 +108,7 @@ impl Resize {
             return Err(cluster_deleting_error(cluster));
         }
 
-        let stored = fetch_cluster(&context, &found.uid).await?;
+        let mut stored = fetch_cluster(&context, &found.uid).await?;
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let workers: Vec<_> = workers
             .map(|pool| (&*pool.name, autoscaling_bounds(pool).is_some()))
@@ -115,6 +116,7 @@ impl Resize {
         let pool = select_pool_to_scale(cluster, &workers, pool)?;
 
         let status = poll_status_once(&context, cluster, &stored).await?;
+        stored.count_autoscaled_nodes(&status);
         Ok(Self {
             context,
             stored,
@@ -198,6 +200,9 @@ impl Resize {
             let warning =
                 gateway_pool.and_then(|pool| single_route_warning(&self.stored, &pool.tags));
             preview.warnings.extend(warning);
+            preview
+                .warnings
+                .extend((self.size == 0).then(|| empty_pool_warning(&self.pool, "")));
             preview.changes.push(Change::Pool {
                 pool: self.pool.clone(),
                 fields: vec![format!("size {current} → {}", self.size)],

@@ -46,9 +46,12 @@ pub(crate) async fn upsert_pool(
         .announce_step(format!("{name} (pool): updating"))
         .await?;
     let handle = palette.node_pool(&stored.config_uid, name);
+    // An empty pool needs no choice of nodes, and Palette may reject its size.
+    let (removed, _) = select_nodes_to_remove(pool, current.size, pool.size, &sender.diff.status);
+    let removed = if pool.size == 0 { Vec::new() } else { removed };
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
-        // The autoscaler may have resized the pool since it was read.
+        // The request repeats the stored size, which may have changed, and need not be the number of nodes.
         pool.size = clamp_pool_size(bounds, handle.get().await?.size);
     }
 
@@ -59,7 +62,7 @@ pub(crate) async fn upsert_pool(
     options.tags = keep_order_if_same_items(&current.tags, &options.tags);
 
     // Cluster API counts a node that is being deleted toward the scale-down.
-    for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.status).0 {
+    for node in removed {
         Box::pin(delete_node(sender, &handle, node)).await?;
     }
     if is_gateway_cluster(sender.document) {

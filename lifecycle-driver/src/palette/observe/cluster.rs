@@ -137,6 +137,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         has_location: status
             .location
             .is_some_and(|location| location != Default::default()),
+        upgrade_count: status.upgrades.len(),
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account,

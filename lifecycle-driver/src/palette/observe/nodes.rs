@@ -72,13 +72,20 @@ async fn list_pool_machines(pool: NodePoolHandle) -> Result<Vec<Machine>, Error>
 }
 
 pub(crate) fn to_observed_node(pool: &str, machine: &Machine) -> ObservedNode {
-    let host = if machine.spec.hostname.is_empty() {
+    let status = &machine.status;
+    // Until a node has a machine, its name may be that of a Cluster API object.
+    let has_machine = machine.system_id().is_some()
+        || !status.addresses.is_empty()
+        || matches!(
+            status.instance_state,
+            Some(MachineState::Provisioning | MachineState::Provisioned | MachineState::Running)
+        );
+    let host = if machine.spec.hostname.is_empty() && has_machine {
         &machine.metadata.name
     } else {
         &machine.spec.hostname
     };
 
-    let status = &machine.status;
     let created = machine.metadata.creation_timestamp;
     let maintenance = status.maintenance_status.as_ref();
     let state = status.instance_state.as_ref();

@@ -25,4 +25,5 @@ pub(crate) mod stages;
 pub(crate) mod update;
 pub(crate) mod usage;
 pub(crate) mod validation;
+pub(crate) mod vendor_limits;
 pub(crate) mod zones;

@@ -62,7 +62,8 @@ pub(crate) async fn settings_match(
     uid: &str,
     status: &Status,
 ) -> Result<bool, Error> {
-    let settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
+    let mut settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
+    settings.stored.count_autoscaled_nodes(status);
     let (_, changes) = compare_settings(&settings, status, document);
     Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
 }
@@ -132,6 +133,7 @@ pub(super) async fn observe_cluster(
         Some(status) => status,
         None => poll_status_once(context, &document.name, stored).await?,
     };
+    stored.count_autoscaled_nodes(&status);
     let repave_reasons = if status.repave_pending {
         fetch_repave_reasons(context, uid).await?
     } else {

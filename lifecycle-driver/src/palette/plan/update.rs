@@ -33,11 +33,13 @@ use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
 use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::observe::settings::ObservedSettings;
+use crate::palette::plan::vendor_limits::{setting_warnings, version_skew_warnings};
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::gateway_cluster::{
     adapt_plan_to_gateway, adapt_problem_to_gateway, is_gateway_cluster,
 };
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
+use crate::palette::store::packs::{kubernetes_version, published_packs};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
@@ -348,6 +350,12 @@ fn diff_cluster(
     }
     let named = document.cluster_profile.as_ref();
     check_kubernetes_version(&mut changes, &stored, named, profile);
+    let version = profile.map(published_packs).and_then(kubernetes_version);
+    let skew = version_skew_warnings(document, (&stored, &status), &changes, version);
+    changes.problems.extend(skew);
+    changes
+        .problems
+        .extend(setting_warnings(&scaled, Some(&stored)));
 
     let mut target = scaled.plan();
     for pool in &mut target.workers {

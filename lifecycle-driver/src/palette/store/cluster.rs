@@ -98,6 +98,8 @@ pub(crate) struct StoredCluster {
     pub(crate) is_paused: bool,
     pub(crate) are_agent_upgrades_paused: bool,
     pub(crate) has_location: bool,
+    /// The number of entries in `status.upgrades`.
+    pub(crate) upgrade_count: usize,
     pub(crate) is_in_tenant: bool,
     /// Whether a profile change was downloaded with "apply later" and is still unapplied.
     pub(crate) has_deferred_profile_change: bool,

@@ -1,6 +1,7 @@
 //! A cluster as Palette stores it, including the annotations and labels that the driver adds.
 
 pub(crate) mod added_bindings;
+mod autoscaled_sizes;
 pub(crate) mod cluster;
 pub(crate) mod gateway_cluster;
 pub(crate) mod grant;

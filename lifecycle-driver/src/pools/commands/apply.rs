@@ -23,7 +23,7 @@ use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::saved_plan::SavedPlanDrift;
-use crate::pools::plan::skipped_machines::skipped_machine_warnings;
+use crate::pools::plan::skipped_machines::{describe_outdated_member, skipped_machine_warnings};
 use crate::pools::plan::user_data::check_user_data_size;
 use crate::reconcile::{Reporter, retry};
 use crate::{Problem, Status, TOO_MANY_LOST};
@@ -47,8 +47,25 @@ impl fmt::Display for AppliedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let machines = format_count(self.look.nodes.len(), "machine");
         let time = duration_text(self.duration_s);
-        write_escaped!(f, "{} is up to date after {time}: {machines}", self.name)?;
-        append_reports(f, &self.warnings)
+        let outdated: Vec<String> = self
+            .warnings
+            .iter()
+            .filter_map(describe_outdated_member)
+            .collect();
+        if outdated.is_empty() {
+            write_escaped!(f, "{} is up to date after {time}: {machines}", self.name)?;
+            return append_reports(f, &self.warnings);
+        }
+
+        for warning in &self.warnings {
+            writeln!(f, "{}", warning.report())?;
+        }
+        let outdated = outdated.join(", ");
+        write_escaped!(
+            f,
+            "{} is partly updated after {time}: {machines}; still outdated: {outdated}",
+            self.name
+        )
     }
 }
 

@@ -209,6 +209,20 @@ struct StatusFollower<'a> {
     reported: ReportOnce,
 }
 
+impl StatusFollower<'_> {
+    /// Returns whether a member is deploying on a MAAS that logs no event for its failure.
+    async fn may_fail_silently(&self) -> bool {
+        let mut machines = self.last.machines.iter();
+        machines.any(|machine| machine.status == lifecycle_core::MachineStatus::Deploying)
+            && self
+                .ctx
+                .maas
+                .server_version()
+                .await
+                .is_ok_and(maas_client::compatibility::ServerVersion::fails_deployments_silently)
+    }
+}
+
 impl Reconciler for StatusFollower<'_> {
     type Observation = ();
     type Step = Infallible;
@@ -248,7 +262,12 @@ impl Reconciler for StatusFollower<'_> {
 
     /// Sleeps until a member has a new event, or a full poll is due.
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
-        for _ in 0..FULL_POLL_INTERVAL {
+        let polls = if self.may_fail_silently().await {
+            1
+        } else {
+            FULL_POLL_INTERVAL
+        };
+        for _ in 0..polls {
             clock
                 .sleep(deadline::limit_sleep(options.poll_interval()))
                 .await;

@@ -8,7 +8,8 @@ pub(crate) const EARLY_HOOK: &str = "W_EARLY_HOOK";
 pub(crate) const ERASING: &str = "W_ERASING";
 pub(crate) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
 pub(crate) const HOOK_FAILED: &str = "E_HOOK_FAILED";
-pub(crate) const LEFT_ALONE: &str = "W_LEFT_ALONE";
+/// The code of the warning about a machine that a run does not change.
+pub const LEFT_ALONE: &str = "W_LEFT_ALONE";
 pub(crate) const MOUNT_LOST: &str = "W_MOUNT_LOST";
 pub(crate) const NODE_UNUSABLE: &str = "W_NODE_UNUSABLE";
 pub(crate) const NOTHING_SELECTED: &str = "W_NOTHING_SELECTED";

@@ -45,6 +45,13 @@ pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     warnings.collect()
 }
 
+/// Names the member and the reason, if the warning is one of [`skipped_machine_warnings`].
+pub(crate) fn describe_outdated_member(warning: &Problem) -> Option<String> {
+    let machine = warning.args.read(arg::MACHINE)?;
+    let reason = warning.args.read(arg::REASON)?;
+    (warning.code == LEFT_ALONE).then(|| format!("{machine} ({reason})"))
+}
+
 fn is_step_abandoned(machine: &Member, now_ms: Millis) -> bool {
     let step = machine.incident.attempt.as_ref();
     step.is_some_and(|step| !is_lease_alive(&step.holder, step.renewed_ms, now_ms))

@@ -15,7 +15,7 @@ use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::palette_driver;
 
-const VERSIONS: [&str; 5] = ["2.9", "3.2", "3.4", "3.7", "3.8"];
+const VERSIONS: [&str; 7] = ["2.9", "3.2", "3.4", "3.5", "3.6", "3.7", "3.8"];
 
 async fn start(version: &str) -> PoolsFixture {
     let fixture = PoolsFixture::start().await;

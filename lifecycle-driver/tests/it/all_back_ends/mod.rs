@@ -4,6 +4,7 @@ mod denied_reads;
 mod hidden_machines;
 mod maas_versions;
 mod machine_holders;
+mod machine_waits;
 mod machines_in_maintenance;
 mod missing_images;
 mod preflight;

@@ -78,3 +78,25 @@ async fn each_readable_difference_fails_its_own_assumption() {
         ["cluster_settings", "node_removal"]
     );
 }
+
+#[tokio::test]
+async fn summary_and_autoscaled_size_are_tested_on_a_cluster_that_shows_them() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.publish(
+        "web@1.0.0",
+        crate::support::profiles_fixture::nginx("1.13.1"),
+    )
+    .await;
+    lab.fields["addon_profiles"] = json!([{"name": "web"}]);
+    for (field, size) in [("min_size", 1), ("size", 3), ("max_size", 4)] {
+        lab.fields["workers"][0][field] = size.into();
+    }
+    lab.apply().await.unwrap();
+    assert_eq!(assumptions(&lab, Verdict::Fails).await, [""; 0]);
+
+    lab.set_rules(json!({"summaries_name_one_profile": true, "autoscaled_size_stays": true}));
+    assert_eq!(
+        assumptions(&lab, Verdict::Fails).await,
+        ["cluster_summary", "pool_size"]
+    );
+}

@@ -270,6 +270,11 @@ fn first_day_succeeds_under_each_value_of_each_rule() {
 }
 
 #[tokio::test]
+async fn first_day_succeeds_under_the_strict_rules() {
+    assert_eq!(check_day(&json!(Rules::strict())).await, Ok(()));
+}
+
+#[tokio::test]
 async fn first_day_succeeds_under_all_rules_that_have_evidence() {
     let rules = json!({
         "gateway_reads": "project", "requires_zones": true, "validation_rejects_clusters": true,

@@ -41,5 +41,6 @@ mod resume_hints;
 mod rolling_restart;
 mod stalls;
 mod timeout;
+mod vendor_limits;
 mod vendor_quirks;
 mod without_maas;

@@ -277,6 +277,9 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "search_lags",
         "every_repave_needs_approval",
         "repaves_for_overrides",
+        "autoscaled_size_stays",
+        "summaries_name_one_profile",
+        "names_pending_nodes",
     ];
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([

@@ -93,6 +93,8 @@ pub(crate) struct PaletteContext {
     pub(crate) origin: Arc<str>,
     /// The CA certificate for `origin`, in PEM format.
     pub(crate) authority: Option<Arc<str>>,
+    /// The rules at the start and after a reset.
+    pub(crate) rules: Rules,
     /// Tracks background tasks, so that stopping the testbed waits for them.
     pub(crate) tasks: TaskTracker,
     /// Stops the background tasks when cancelled.
@@ -110,6 +112,7 @@ struct Inner {
     clock: SimClock,
     seed: u64,
     origin: Arc<str>,
+    initial_rules: Rules,
     state: Mutex<State>,
     changed: Arc<Notice>,
 }
@@ -130,6 +133,7 @@ impl Palette {
             seed,
             origin,
             authority,
+            rules,
             tasks,
             stop,
         } = context;
@@ -141,6 +145,7 @@ impl Palette {
             &region.machines(),
         );
         state.authority = authority;
+        state.rules = rules;
         gateway::disable_builtin_swap(&state, &region);
 
         let changed = Arc::new(Notice::new(clock.clone()));
@@ -150,6 +155,7 @@ impl Palette {
                 clock,
                 seed,
                 origin,
+                initial_rules: rules,
                 state: Mutex::new(state),
                 changed,
             }),
@@ -237,8 +243,11 @@ impl Palette {
         api_server::handle_request(&mut self.lock_state(), &self.inner.region, parts, body)
     }
 
-    /// Applies settings at runtime.
-    pub(crate) fn apply_settings(&self, settings: &Settings) {
+    /// Applies settings at runtime. Changes nothing if a rule is invalid.
+    pub(crate) fn apply_settings(&self, settings: &Settings) -> serde_json::Result<()> {
+        if let Some(changes) = &settings.rules {
+            self.set_rules(self.inner.initial_rules.with_changes(changes)?);
+        }
         if let Some(gateway) = settings.gateway {
             self.set_gateway_state(gateway);
         }
@@ -254,12 +263,10 @@ impl Palette {
         if let Some(seconds) = settings.session_seconds {
             self.set_session_lifetime(Some(std::time::Duration::from_secs(seconds)));
         }
-        if let Some(rules) = settings.rules {
-            self.set_rules(rules);
-        }
         if let Some(packs) = &settings.packs {
             self.set_packs(packs.clone());
         }
+        Ok(())
     }
 
     /// Returns the Palette section of `GET /_testbed/`.
@@ -345,6 +352,7 @@ impl Palette {
             &inner.region.machines(),
         );
         state.authority = authority;
+        state.rules = inner.initial_rules;
         gateway::disable_builtin_swap(&state, &inner.region);
         drop(state);
         inner.changed.give();
@@ -593,7 +601,8 @@ pub(crate) struct Settings {
     gateway_upgrade: Option<bool>,
     /// The session lifetime, in seconds.
     session_seconds: Option<u64>,
-    rules: Option<Rules>,
+    /// The rules that differ from those at the start.
+    rules: Option<serde_json::Map<String, Value>>,
     /// The available versions, by pack or chart name.
     packs: Option<BTreeMap<String, Vec<String>>>,
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-/// Settings for undocumented Palette behavior. The defaults are the behavior that the available sources suggest.
+/// Settings for undocumented Palette behavior. The defaults are lenient; see [`Rules::strict`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -112,6 +112,26 @@ pub struct Rules {
     /// Replace a pool's nodes if the text of its health check override or its kubeadm override changes. Set it before
     /// you create a cluster.
     pub repaves_for_overrides: bool,
+    /// Report the minimum as the size of an autoscaled pool. An update with that size keeps the pool's nodes.
+    pub autoscaled_size_stays: bool,
+    /// Give the summary of a cluster only one profile, which is an add-on if the cluster has one.
+    pub summaries_name_one_profile: bool,
+    /// Require `cluster.adminKubeconfigDownload` for the admin kubeconfig. Only the roles that may delete a cluster have it.
+    pub restricts_admin_kubeconfig: bool,
+    /// Require 3 to 33 characters in the name of a cluster.
+    pub limits_cluster_names: bool,
+    /// Reject a node pool of size 0, unless it is autoscaled.
+    pub rejects_empty_pools: bool,
+    /// Reject a schedule that patches the OS more than once an hour.
+    pub limits_os_patching: bool,
+    /// Reject an upgrade that leaves a pool with `skipK8sUpgrade` four minor versions behind.
+    pub limits_worker_skew: bool,
+    /// Give every node the name of its Cluster API object, so that a node without a machine has a name too.
+    pub names_pending_nodes: bool,
+    /// Replace a pool's nodes if its labels, taints or annotations change. Set it before you create a cluster.
+    pub repaves_for_node_labels: bool,
+    /// Store the size of a pool without autoscaling as its minimum and maximum.
+    pub stores_fixed_bounds: bool,
 }
 
 /// Selects what happens to a request that deletes a node of a MAAS cluster.
@@ -206,6 +226,39 @@ pub enum GatewayResize {
     NodePool,
 }
 
+impl Rules {
+    /// Returns the rules under which the simulator does everything that public sources say of a real Palette.
+    #[must_use]
+    pub fn strict() -> Self {
+        Self {
+            autoscaled_size_stays: true,
+            drops_unknown_fields: true,
+            every_repave_needs_approval: true,
+            gateways_shrink: false,
+            limits_cluster_names: true,
+            limits_os_patching: true,
+            limits_worker_skew: true,
+            null_lists: true,
+            rejects_empty_pools: true,
+            repaves_for_overrides: true,
+            requires_zones: true,
+            reset_keeps_cluster: true,
+            restricts_admin_kubeconfig: true,
+            summaries_name_one_profile: true,
+            ..Self::default()
+        }
+    }
+
+    /// Returns these rules with the values that `changes` has.
+    pub(super) fn with_changes(self, changes: &Map<String, Value>) -> serde_json::Result<Self> {
+        let mut rules = serde_json::to_value(self)?;
+        for (name, value) in changes {
+            rules[name] = value.clone();
+        }
+        serde_json::from_value(rules)
+    }
+}
+
 impl Default for Rules {
     fn default() -> Self {
         Self {
@@ -258,6 +311,16 @@ impl Default for Rules {
             omits_pack_status: false,
             node_deletion: NodeDeletion::Replace,
             repaves_for_overrides: false,
+            autoscaled_size_stays: false,
+            summaries_name_one_profile: false,
+            restricts_admin_kubeconfig: false,
+            limits_cluster_names: false,
+            rejects_empty_pools: false,
+            limits_os_patching: false,
+            limits_worker_skew: false,
+            names_pending_nodes: false,
+            repaves_for_node_labels: false,
+            stores_fixed_bounds: false,
         }
     }
 }

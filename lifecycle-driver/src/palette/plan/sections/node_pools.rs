@@ -168,7 +168,7 @@ const MIN_TIME_TO_UPGRADE_MS: i64 = 5 * 60 * 1000;
 /// Returns whether a pool may have missed an upgrade, which always replaces the control plane.
 ///
 /// New nodes prove nothing once the control plane has been replaced: a skipping pool deploys them with its old version.
-fn may_have_outdated_nodes(status: &Status, pool: &str, stored: &StoredCluster) -> bool {
+pub(crate) fn may_have_outdated_nodes(status: &Status, pool: &str, stored: &StoredCluster) -> bool {
     let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
     let created = |pool: &str| {
         let nodes = status.pool(pool).map(|node| node.created_ms);

@@ -25,7 +25,7 @@ pub(crate) struct AuditRecord {
 impl State {
     /// Adds an audit record for a changed resource.
     pub(crate) fn add_audit_record(&mut self, call: &Call, uid: &str, resource: &str) {
-        let permission = super::user::required_permission(call);
+        let permission = super::user::required_permission(call, self.rules);
         let action = match call.operation.method {
             "DELETE" => "delete",
             "POST" if permission.ends_with(".create") => "create",

@@ -7,7 +7,11 @@ use crate::palette::api::call::Call;
 use crate::palette::api::reply::{ApiError, HandlerResult};
 use crate::palette::objects::object::Object;
 use crate::palette::profiles::pack::uid_from_name;
+use crate::palette::rules::Rules;
 use crate::palette::state::{State, array_items, string_field};
+
+/// The permission for the admin kubeconfig since Palette 4.8.
+const ADMIN_KUBECONFIG: &str = "cluster.adminKubeconfigDownload";
 
 /// The verbs of permissions.
 const PERMISSION_VERBS: [&str; 5] = ["create", "delete", "get", "list", "update"];
@@ -357,15 +361,16 @@ impl State {
         self.objects_of_kind("role")
             .filter(|role| roles.contains(&role.uid))
             .any(|role| {
-                array_items(&role.spec["permissions"])
-                    .iter()
-                    .any(|known| known == permission)
+                array_items(&role.spec["permissions"]).iter().any(|known| {
+                    known == permission
+                        || (permission == ADMIN_KUBECONFIG && known == "cluster.delete")
+                })
             })
     }
 
     /// Rejects a user who lacks the permission for an operation.
     pub(crate) fn check_permission(&self, call: &Call) -> Result<(), ApiError> {
-        let permission = required_permission(call);
+        let permission = required_permission(call, self.rules);
         if call.user == self.tenant.user_uid
             || permission.is_empty()
             || self.has_permission(&call.user, call.project.as_deref(), &permission)
@@ -386,8 +391,11 @@ impl State {
 }
 
 /// Returns the permission that an operation needs, such as `cluster.create`. Empty if the operation is unrestricted.
-pub(crate) fn required_permission(call: &Call) -> String {
+pub(crate) fn required_permission(call: &Call, rules: Rules) -> String {
     let template = &call.operation.template;
+    if rules.restricts_admin_kubeconfig && template.contains("/assets/admin") {
+        return ADMIN_KUBECONFIG.to_owned();
+    }
     let mut words = template.split('/').skip(2);
     let first = match words.next() {
         Some("dashboard") => words.next().unwrap_or_default(),

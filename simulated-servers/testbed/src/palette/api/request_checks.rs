@@ -238,7 +238,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
         return Ok(());
     }
 
-    let permission = crate::palette::access::user::required_permission(call);
+    let permission = crate::palette::access::user::required_permission(call, state.rules);
     let reads_gateways = permission == "privateGateway.get";
     if reads_gateways {
         check_gateway_read_scope(state.rules.gateway_reads, call)?;

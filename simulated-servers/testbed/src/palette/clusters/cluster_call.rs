@@ -46,6 +46,10 @@ pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), A
         );
         return Err(ApiError::new(400, "InvalidClusterName", message));
     }
+    if state.rules.limits_cluster_names && !(3..=33).contains(&name.len()) {
+        let message = format!("metadata.name: '{name}' must have 3 to 33 characters");
+        return Err(ApiError::new(400, "InvalidClusterName", message));
+    }
     let is_taken = |cluster: &Cluster| {
         cluster.name == name && cluster.project == call.project && !cluster.is_deleted()
     };
@@ -232,6 +236,7 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
 
     let template_uid = Some(template_uid.to_owned()).filter(|uid| !uid.is_empty());
     let config = &spec["clusterConfig"];
+    super::cluster_setting::check_patch_schedule(state, &config["machineManagementConfig"])?;
     let mut cluster = Cluster {
         account_uid: account_uid.to_owned(),
         gateway_uid,

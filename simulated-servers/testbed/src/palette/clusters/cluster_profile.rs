@@ -236,8 +236,12 @@ pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::no_content())
 }
 
-/// Rejects a Kubernetes downgrade, or an upgrade by more than one minor version.
-fn check_kubernetes_upgrade(cluster: &Cluster, profiles: &[Profile]) -> Result<(), ApiError> {
+/// Rejects a Kubernetes downgrade, an upgrade by more than one minor version, and too much version skew.
+fn check_kubernetes_upgrade(
+    rules: crate::palette::Rules,
+    cluster: &Cluster,
+    profiles: &[Profile],
+) -> Result<(), ApiError> {
     let version = |profiles: &[Profile]| {
         let mut layers = profiles
             .iter()
@@ -251,10 +255,21 @@ fn check_kubernetes_upgrade(cluster: &Cluster, profiles: &[Profile]) -> Result<(
     let (Some(running), Some(fresh)) = (running, version(profiles)) else {
         return Ok(());
     };
+    let held = cluster
+        .pools
+        .iter()
+        .filter_map(super::pool::Pool::held_version)
+        .min();
+    let left_behind = held.filter(|held| rules.limits_worker_skew && fresh.minor > held.minor + 3);
+
     let message = if fresh < running {
         format!("profiles: Kubernetes cannot be downgraded from {running} to {fresh}")
     } else if fresh.major != running.major || fresh.minor > running.minor + 1 {
         format!("profiles: Kubernetes cannot skip a minor version from {running} to {fresh}")
+    } else if let Some(held) = left_behind {
+        format!(
+            "profiles: a worker pool on Kubernetes {held} would be more than 3 minor versions behind {fresh}"
+        )
     } else {
         return Ok(());
     };
@@ -278,8 +293,9 @@ fn apply_or_defer_profiles(
         ));
     }
 
+    let rules = state.rules;
     let cluster = state.cluster_mut(call.path_param("uid"))?;
-    check_kubernetes_upgrade(cluster, &profiles)?;
+    check_kubernetes_upgrade(rules, cluster, &profiles)?;
     if let Some(action) = call.body["spcApplySettings"]["actionType"].as_str() {
         action.clone_into(&mut cluster.apply_action);
     }
@@ -401,7 +417,7 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
             *taken = resolve_profile(state, &wanted, "profiles")?;
         }
     }
-    check_kubernetes_upgrade(cluster, &profiles)?;
+    check_kubernetes_upgrade(state.rules, cluster, &profiles)?;
 
     let cluster = state.cluster_mut(uid)?;
     cluster.apply_profiles(profiles, now_ms);
@@ -448,7 +464,7 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
             .map(|known| json!({"uid": known.uid, "variables": known.variables}))
             .collect();
         let profiles = resolve_template_profiles(state, &template, &given)?;
-        check_kubernetes_upgrade(cluster, &profiles)?;
+        check_kubernetes_upgrade(state.rules, cluster, &profiles)?;
         state.cluster_mut(&uid)?.apply_profiles(profiles, now_ms);
     }
     Ok(Reply::no_content())

@@ -209,6 +209,16 @@ fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
         .map(Profile::template_meta)
         .collect();
 
+    let (first, templates) = if state.rules.summaries_name_one_profile {
+        // An upgraded infrastructure profile moves to the end.
+        let add_on = templates
+            .iter()
+            .find(|template| template["type"] == "add-on");
+        (add_on.or(templates.first()).cloned(), Vec::new())
+    } else {
+        (templates.first().cloned(), templates)
+    };
+
     let mut status = json!({
         "state": searched_state(state, cluster), "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
     });
@@ -227,7 +237,7 @@ fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
                 "cloudType": cluster.cloud_type(), "uid": cluster.config_uid,
                 "machinePools": cluster.pools.iter().map(|pool| pool.meta_json(cluster, state)).collect::<Vec<_>>(),
             },
-            "clusterProfileTemplate": templates.first(), "clusterProfileTemplates": templates,
+            "clusterProfileTemplate": first, "clusterProfileTemplates": templates,
             "projectMeta": {"name": project.and_then(|uid| state.resource_name(uid)).unwrap_or_default(), "uid": project.unwrap_or_default()},
         },
         "status": status,

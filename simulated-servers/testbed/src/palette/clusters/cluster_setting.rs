@@ -13,8 +13,22 @@ pub(crate) const RESOURCE_LIST_NAMES: [&str; 2] = ["namespaces", "rbacs"];
 /// The validity period of certificates.
 const YEAR_MS: i64 = 365 * 86_400_000;
 
+/// Rejects a schedule with more than one minute, if the rules say so. `settings` contains `osPatchConfig`.
+pub(crate) fn check_patch_schedule(state: &State, settings: &Value) -> Result<(), ApiError> {
+    let schedule = string_field(&settings["osPatchConfig"], "schedule");
+    let minute = schedule.split_whitespace().next();
+    if state.rules.limits_os_patching && minute.is_some_and(|minute| minute.parse::<u8>().is_err())
+    {
+        return Err(ApiError::invalid(
+            "osPatchConfig.schedule: must not run more than once an hour",
+        ));
+    }
+    Ok(())
+}
+
 /// `PATCH /v1/spectroclusters/{uid}/clusterConfig/…`: updates the fields in the body.
 pub(crate) fn patch_cluster_config(state: &mut State, call: &Call) -> HandlerResult {
+    check_patch_schedule(state, &call.body)?;
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;

@@ -71,6 +71,9 @@ impl Node {
             self.created_ms,
             self.machine_status_since_ms,
         );
+        if state.rules.names_pending_nodes {
+            metadata["name"] = format!("{}-{}", self.pool, self.uid).into();
+        }
         metadata["labels"] = json!({"machine-pool": self.pool});
 
         let mut machine = json!({

@@ -26,8 +26,8 @@ pub(crate) struct Pool {
     cloud: Value,
     /// The node revision and Kubernetes version that the pool keeps while it skips upgrades.
     held: Option<(String, Option<Version>)>,
-    /// Whether the overrides are part of the node revision.
-    repaves_for_overrides: bool,
+    /// The rules at the last request, which say what is part of the node revision.
+    rules: Rules,
 }
 
 impl Pool {
@@ -86,7 +86,7 @@ impl Pool {
             config: config.clone(),
             cloud: cloud.clone(),
             held: None,
-            repaves_for_overrides: rules.repaves_for_overrides,
+            rules,
         };
 
         let strategy = pool.strategy().map_err(wrong)?;
@@ -109,6 +109,9 @@ impl Pool {
             return Err(wrong(format!(
                 "poolConfig.size: {size} must be between minSize {least} and maxSize {most}"
             )));
+        }
+        if rules.rejects_empty_pools && size == 0 && pool.autoscaling_bounds().is_none() {
+            return Err(wrong("poolConfig.size: must be positive".to_owned()));
         }
         if pool.instance_type_field("minCPU") == 0 && pool.edge_hosts().is_empty() {
             return Err(ApiError::new(
@@ -136,9 +139,43 @@ impl Pool {
                 }
             }
         }
+        if rules.stores_fixed_bounds && self.autoscaling_bounds().is_none() {
+            self.config["minSize"] = self.size.into();
+            self.config["maxSize"] = self.size.into();
+        }
         if rules.adds_labels {
             self.config["additionalLabels"][ADDED_LABEL.0] = ADDED_LABEL.1.into();
         }
+    }
+
+    fn autoscaling_bounds(&self) -> Option<(u32, u32)> {
+        let bound =
+            |name: &str| u32::try_from(self.config[name].as_u64().unwrap_or(0)).unwrap_or(0);
+        Some((bound("minSize"), bound("maxSize"))).filter(|(min, max)| min < max)
+    }
+
+    /// Returns the size that responses show.
+    fn reported_size(&self, rules: Rules) -> u32 {
+        let bounds = self
+            .autoscaling_bounds()
+            .filter(|_| rules.autoscaled_size_stays);
+        bounds.map_or(self.size, |(min, _)| min)
+    }
+
+    /// Keeps the autoscaler's number of nodes if the request repeats the reported size. Any other size stands for a
+    /// decision of the autoscaler.
+    fn keep_autoscaled_size(&mut self, old: &Self, rules: Rules) {
+        if let Some((min, max)) = self.autoscaling_bounds()
+            && self.size == old.reported_size(rules).clamp(min, max)
+        {
+            self.size = old.size.clamp(min, max);
+            self.config["size"] = self.size.into();
+        }
+    }
+
+    /// Returns the Kubernetes version of a pool that has skipped an upgrade.
+    pub(crate) fn held_version(&self) -> Option<Version> {
+        self.held.as_ref()?.1
     }
 
     /// Rejects a new pool of MAAS machines without zones, if the rules require them.
@@ -290,8 +327,14 @@ impl Pool {
             "overrideKubeadmConfiguration",
         ];
         let overrides = overrides.map(|name| string_field(&self.config, name));
-        if self.repaves_for_overrides && overrides != ["", ""] {
+        if self.rules.repaves_for_overrides && overrides != ["", ""] {
             template.push(json!(overrides));
+        }
+        if self.rules.repaves_for_node_labels {
+            let settings = ["additionalLabels", "additionalAnnotations", "taints"]
+                .map(|name| &self.config[name]);
+            let is_set = |value: &&Value| ![json!(null), json!({}), json!([])].contains(value);
+            template.extend(settings.into_iter().filter(is_set).cloned());
         }
         digest(&Value::from(template).to_string())
     }
@@ -379,7 +422,7 @@ impl Pool {
     /// Builds the flat form that responses use: `v1MaasMachinePoolConfig` or `v1EdgeNativeMachinePoolConfig`.
     fn to_json(&self, state: &State) -> Value {
         let mut json = json!({
-            "name": self.name, "size": self.size, "isControlPlane": self.is_control_plane,
+            "name": self.name, "size": self.reported_size(state.rules), "isControlPlane": self.is_control_plane,
             "useControlPlaneAsWorker": self.runs_workloads(), "useLxdVm": self.uses_vms(),
             "instanceType": self.cloud["instanceType"], "resourcePool": string_field(&self.cloud, "resourcePool"),
             "machinePoolProperties": {"archType": self.arch()}, "hosts": edge_host::pool_hosts_json(state, self),
@@ -500,6 +543,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
 
     let mut fresh = Pool::from_request_json(&call.body, "", rules)?;
     let old = &cluster.pools[at];
+    fresh.keep_autoscaled_size(old, rules);
     fresh.held = if fresh.skips_upgrades() {
         old.held.clone()
     } else {
