@@ -12,6 +12,7 @@ mod planned_machines;
 mod random_fleets;
 mod random_worlds;
 mod remediation;
+mod reservations;
 mod returning;
 mod sharing;
 mod suspended_rollouts;
