@@ -39,8 +39,8 @@ export interface ManifestsOptions {
  * const { yaml, warnings } = clusterApi.manifests(await ClusterDocument.read('cluster.yaml'));
  * ```
  *
- * @throws {@link InvalidInputError} if the cluster would never start, or would get machines that do not match the
- * document. `details.problems` lists every reason.
+ * @throws {@link index.InvalidInputError | InvalidInputError} if the cluster would never start, or would get machines
+ * that do not match the document. `details.problems` lists every reason.
  */
 export function manifests(document: ClusterFields, options: ManifestsOptions = {}): Manifests {
   const given = optionsOf(options);

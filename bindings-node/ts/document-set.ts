@@ -109,7 +109,8 @@ export class DocumentSet implements Iterable<AnyDocument> {
   /**
    * Creates a set from documents or their fields. Documents of one kind keep their order.
    *
-   * @throws {@link InvalidInputError} if a document is invalid, or two documents describe the same resource.
+   * @throws {@link index.InvalidInputError | InvalidInputError} if a document is invalid, or two documents describe the
+   * same resource.
    */
   constructor(documents: Iterable<DocumentInput> = []) {
     if (!isList(documents)) {
@@ -128,8 +129,9 @@ export class DocumentSet implements Iterable<AnyDocument> {
    * In a directory, files of other kinds are skipped, such as Kubernetes manifests, Helm values and saved plans. So
    * are empty files, and files that a document names.
    *
-   * @throws {@link InvalidInputError} if a path cannot be read, a directory has no documents, a document is invalid, or
-   * two documents describe the same resource. The message lists the problems of all documents.
+   * @throws {@link index.InvalidInputError | InvalidInputError} if a path cannot be read, a directory has no documents,
+   * a document is invalid, or two documents describe the same resource. The message lists the problems of all
+   * documents.
    */
   static async read(
     sources: DocumentSource | Iterable<DocumentSource>, options?: ReadOptions,

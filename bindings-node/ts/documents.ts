@@ -135,8 +135,8 @@ export class ClusterDocument extends Written<ClusterFields> {
   /**
    * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
-   * and `details.problems` lists them individually.
+   * @throws {@link index.InvalidInputError | InvalidInputError} if the document is invalid. The message gives every
+   * problem with its line number, and `details.problems` lists them individually.
    */
   static read(path: string | URL, options: OperationOptions): Promise<ClusterDocument>;
   /** Reads and validates a document file, without a signal or a timeout. */
@@ -207,8 +207,8 @@ export class GatewayDocument extends Written<GatewayFields> {
   /**
    * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
-   * and `details.problems` lists them individually.
+   * @throws {@link index.InvalidInputError | InvalidInputError} if the document is invalid. The message gives every
+   * problem with its line number, and `details.problems` lists them individually.
    */
   static read(path: string | URL, options: OperationOptions): Promise<GatewayDocument>;
   /** Reads and validates a document file, without a signal or a timeout. */
@@ -267,7 +267,7 @@ export class ProfileDocument extends Written<ProfileFields> {
   /**
    * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} with every problem in the document and its line number.
+   * @throws {@link index.InvalidInputError | InvalidInputError} with every problem in the document and its line number.
    */
   static read(path: string | URL, options: OperationOptions): Promise<ProfileDocument>;
   /** Reads and validates a document file, without a signal or a timeout. */
@@ -330,8 +330,8 @@ export class PoolsDocument extends Written<PoolsFields> {
   /**
    * Reads the document from a YAML or JSON file.
    *
-   * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
-   * and `details.problems` lists them individually.
+   * @throws {@link index.InvalidInputError | InvalidInputError} if the document is invalid. The message gives every
+   * problem with its line number, and `details.problems` lists them individually.
    */
   static read(path: string | URL, options: OperationOptions): Promise<PoolsDocument>;
   /** Reads and validates a document file, without a signal or a timeout. */

@@ -90,7 +90,8 @@ const ROLLOUT_OPTIONS = ['size', 'strategy', 'spareMachines', 'role', 'maxParall
 /**
  * Plans a rolling update that replaces every node of a healthy pool. The plan prints as a table.
  *
- * @throws {@link InvalidInputError} if no such pool can exist. The message names the argument.
+ * @throws {@link index.InvalidInputError | InvalidInputError} if no such pool can exist. The message names the
+ * argument.
  */
 export function planRollout(options: RolloutOptions): Plan {
   return callEngine('plan_rollout', 'Plan', knownOptions(options, ROLLOUT_OPTIONS));
@@ -258,8 +259,8 @@ export function planNetworkJson(input: string): string {
 /**
  * Checks whether a request is allowed in the cluster's current state (`world`), and returns the new desired state.
  *
- * @throws {@link RefusedError} if the request is not allowed. `code` gives the reason (`E_…`). The error also has
- * `hint`, `details` and sometimes `retryAfterMs`.
+ * @throws {@link index.RefusedError | RefusedError} if the request is not allowed. `code` gives the reason (`E_…`). The
+ * error also has `hint`, `details` and sometimes `retryAfterMs`.
  */
 export function admit(request: Request, world: World): Admission {
   return inWordsToo('Admission', JSON.parse(admitJson(stringify(request), stringify(world))) as Admission);

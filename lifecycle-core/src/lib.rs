@@ -112,3 +112,8 @@ pub mod engine {
 
 #[doc(hidden)]
 pub use enum_names::is_same_name;
+
+/// Compiles the README's example.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

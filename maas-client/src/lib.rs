@@ -376,3 +376,8 @@ pub const CALLS: &[&definition::Block<Client>] = &[
     VolumeGroups::CALLS,
     Zones::CALLS,
 ];
+
+/// Compiles the README's example.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

@@ -545,3 +545,8 @@ pub const CALLS: &[&definition::Block<Client>] = &[
     Workspaces::BACKUP_CALLS,
     Workspaces::CALLS,
 ];
+
+/// Compiles the README's example.
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;
