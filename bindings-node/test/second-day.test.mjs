@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { lifecycle, testbed } from 'palette-maas';
-import { ClusterDocument, Driver } from 'palette-maas/driver';
+import { ClusterDocument, DocumentSet, Driver } from 'palette-maas/driver';
 
 const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
 
@@ -49,5 +49,6 @@ test('a gateway is described, and a plan is Markdown', async (t) => {
   assert.equal((await driver.preview(gateway)).has_changes, false);
 
   assert.match((await driver.previewScale('edge-lab', 3)).toMarkdown(), /^### Cluster `edge-lab`[^]*```diff\n~ pool workers/);
-  assert.match((await driver.preview([gateway, await driver.describe('edge-lab')])).toMarkdown(), /### All documents/);
+  const documents = new DocumentSet([gateway, await driver.describe('edge-lab')]);
+  assert.match((await driver.preview(documents)).toMarkdown(), /### All documents/);
 });

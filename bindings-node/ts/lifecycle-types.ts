@@ -3929,7 +3929,8 @@ export interface WorkerPoolDocument {
   size: number;
   /**
    * Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
-   * field is `true`, and are replaced when you set it to `false`. Default: `false`.
+   * field is `true`, and are replaced when you set it to `false`. A change of the pool's own `machines` or overrides
+   * still replaces them. Default: `false`.
    */
   skip_update?: boolean;
   /** Kubernetes taints to set on the pool's nodes. Default: none. */

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from palette_maas import errors, testbed
-from palette_maas.driver import ClusterDocument, Driver
+from palette_maas.driver import ClusterDocument, DocumentSet, Driver
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 
@@ -58,4 +58,11 @@ def test_gateway_is_described_and_a_plan_is_markdown(driver):
     text = driver.preview_scale("edge-lab", 3).to_markdown()
     assert text.startswith("### Cluster `edge-lab`")
     assert "```diff\n~ pool workers" in text
-    assert "### All documents" in driver.preview([gateway, driver.describe("edge-lab")]).to_markdown()
+    documents = DocumentSet([gateway, driver.describe("edge-lab")])
+    assert "### All documents" in driver.preview(documents).to_markdown()
+
+
+@pytest.mark.parametrize("size", [-1, 1.5, "2"])
+def test_invalid_size_is_named(driver, size):
+    with pytest.raises(errors.InvalidInputError, match="`size` must be"):
+        driver.preview_scale("edge-lab", size)

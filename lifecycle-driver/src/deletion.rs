@@ -17,7 +17,7 @@ use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::settings::{REGION_ERASES, UNCHECKED};
+use crate::plan::settings::REGION_ERASES;
 use crate::plan::text::format_names;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
@@ -62,19 +62,17 @@ impl DeletionPreview {
         maas: Option<&maas_client::Client>,
     ) -> Self {
         add_region_erasure(&mut proposal, maas).await;
-        if let Some(checks) = proposal.protections.list_unchecked(&proposal.effect) {
-            proposal.effect.settings.set(UNCHECKED, checks);
-        }
+        proposal.effect.base.unchecked = proposal.protections.list_unchecked(&proposal.effect);
         Self::of(&proposal)
     }
 
     /// Returns the gate's input for the verdict on several deletions. The blockers include the protected machines.
     pub(crate) fn into_proposal(self, name: &str) -> Proposal {
-        let Some(needed) = self.agreement else {
+        let Some(needed) = self.agreement.as_ref().map(SavedPlan::decode) else {
             return Proposal::rejected(name, problems_to_error(&self.blockers));
         };
         let is_gone = needed.uid.is_none();
-        let settings = needed.planned_settings().unwrap_or_default();
+        let settings = needed.settings.clone().unwrap_or_default();
         let mut proposal = Proposal::new(Effect::new(needed));
         proposal.effect.settings = settings;
         if is_gone {

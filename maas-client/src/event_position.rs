@@ -2,6 +2,7 @@
 //!
 //! MAAS assigns an ID when a transaction writes an event, and shows the event when that transaction commits. A reader
 //! that continues after the highest ID would skip the late events. Each read therefore starts before the recent gaps.
+//! A gap that is open at the first read stays unknown, until the reader's next complete read of the machines.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,8 +14,6 @@ use crate::{Event, EventFilter};
 const MAX_COMMIT_DELAY: SignedDuration = SignedDuration::from_secs(60);
 /// The largest page that MAAS allows.
 const PAGE_SIZE: u16 = 1000;
-/// The number of events in which the first read looks for gaps.
-const FIRST_PAGE_SIZE: u32 = 20;
 
 /// The events that a reader has seen. The default has read nothing yet.
 #[doc(hidden)]
@@ -41,7 +40,7 @@ impl EventPosition {
         let filter = EventFilter::new().level("DEBUG");
         match self.last_settled_id() {
             Some(id) => filter.after(id).limit(PAGE_SIZE.into()),
-            None => filter.limit(FIRST_PAGE_SIZE),
+            None => filter.limit(1),
         }
     }
 

@@ -419,7 +419,7 @@ fn classify_server_error(body: &ErrorBody) -> Failure {
         ),
         (
             "Error determining BMC task queue",
-            "check that a rack controller can reach the machine's BMC; the machine is still Allocated",
+            "check that a rack controller can reach the machine's BMC; the machine keeps its status",
         ),
         (
             "Invalid character in key name",

@@ -46,6 +46,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "machine-conversion",
             "pack-values",
             "palette-client",
+            "response-output",
             "sdk-transport",
         ],
     ),

@@ -4329,7 +4329,8 @@ class WorkerPoolDocument(Data):
     """
     skip_update: bool = False
     """Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
-    field is `true`, and are replaced when you set it to `false`. Default: `false`.
+    field is `true`, and are replaced when you set it to `false`. A change of the pool's own `machines` or overrides
+    still replaces them. Default: `false`.
     """
     taints: list[Taint] = default([])
     """Kubernetes taints to set on the pool's nodes. Default: none."""

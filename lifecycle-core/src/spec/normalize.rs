@@ -56,8 +56,15 @@ pub fn pack_values(text: &str) -> String {
 
 pub(super) fn is_yaml_mapping(text: &str) -> bool {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
+    // The canonical form has one line for each YAML document.
     canonical_yaml(text, PoolRole::ControlPlane, canonical_scalar)
-        .is_some_and(|canonical| canonical.starts_with('{'))
+        .is_some_and(|canonical| canonical.starts_with('{') && !canonical.contains('\n'))
+}
+
+/// Returns the line of the first syntax error.
+pub(super) fn find_invalid_line(text: &str) -> Option<usize> {
+    let error = Parser::new_from_str(text).find_map(Result::err)?;
+    Some(error.marker().line())
 }
 
 /// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.

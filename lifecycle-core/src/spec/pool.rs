@@ -265,7 +265,8 @@ pub struct WorkerPoolDocument {
     #[or_default]
     pub node_repave_interval_s: u32,
     /// Do not replace the pool's outdated nodes. With Palette, the pool's nodes keep their current versions while this
-    /// field is `true`, and are replaced when you set it to `false`. Default: `false`.
+    /// field is `true`, and are replaced when you set it to `false`. A change of the pool's own `machines` or overrides
+    /// still replaces them. Default: `false`.
     #[or_default]
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster

@@ -1,6 +1,6 @@
 //! The fields of a node pool whose YAML text overrides Palette's own settings.
 
-use super::normalize::{is_yaml_mapping, pack_values};
+use super::normalize::{find_invalid_line, is_yaml_mapping, pack_values};
 use super::reader::{Read, Reader};
 use super::tree::{Node, Value};
 use crate::prelude::*;
@@ -31,5 +31,7 @@ pub(super) fn read_override(node: &Node, path: &str, reader: &mut Reader) -> Opt
     }
     let hint =
         "write the YAML itself, with lines such as `key: value`, or \"\" to remove the override";
-    reader.report_invalid_value(node, path, "is not a valid YAML mapping", hint)
+    let place = find_invalid_line(&text).map(|line| format!(": see line {line} of the text"));
+    let problem = format!("is not a valid YAML mapping{}", place.unwrap_or_default());
+    reader.report_invalid_value(node, path, &problem, hint)
 }

@@ -121,7 +121,7 @@ impl AnyDriver {
     #[must_use]
     pub fn with_limits(mut self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
         let limits = self.limits_mut();
-        let approved = approved.map(|approved| Arc::new(approved.clone()));
+        let approved = approved.map(|approved| Arc::new(approved.decode()));
         limits.agreement = approved.or(limits.agreement.take());
         limits.max_lost = max_lost.or(limits.max_lost);
         self

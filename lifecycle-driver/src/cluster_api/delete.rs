@@ -19,7 +19,7 @@ use crate::deletion::{
 };
 use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
-use crate::plan::saved_plan::SavedPlan;
+use crate::plan::operation_plan::OperationPlan;
 use crate::reconcile::{Reporter, Supervisor};
 use crate::releases::ReleaseRecord;
 use crate::status::machine_tracking::AllocationTracker;
@@ -59,7 +59,7 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
 /// Returns the proposal to finish an interrupted deletion whose Cluster is gone.
 async fn propose_cleanup(ctx: &Context, name: &str) -> Result<Proposal, Error> {
     let place = ctx.management_cluster_id().await?;
-    let base = SavedPlan::new(Purpose::Delete, name, place, String::new());
+    let base = OperationPlan::new(Purpose::Delete, name, place, String::new());
     let mut proposal = Proposal::new(Effect::new(base));
     proposal.progress = Progress::Cleanup;
     Ok(proposal)
@@ -72,7 +72,7 @@ async fn propose_deletion(
 ) -> Result<Proposal, Error> {
     let name = cluster.name();
     let place = ctx.management_cluster_id().await?;
-    let mut effect = Effect::new(SavedPlan::for_delete(
+    let mut effect = Effect::new(OperationPlan::for_delete(
         ResourceKind::Cluster,
         name,
         cluster.uid(),

@@ -11,7 +11,7 @@ use super::scaling::{OwnerSize, autoscaler_bounds};
 use crate::gate::{Cause, Effect, PoolChange, Progress, Proposal, Repave, Target};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::loss_limit::{PoolSize, group_by_pool};
-use crate::plan::settings::{max_replaced_path, repeated_replacement_path};
+use crate::plan::settings::repeated_replacement_path;
 use crate::status::count;
 use crate::{Endpoints, ObservedNode};
 
@@ -71,7 +71,7 @@ impl StagedChanges {
                     .filter(|_| zone.is_replaced && !zone.is_deleted)
             });
             if let Some(max_size) = limits.sum::<Option<u32>>() {
-                settings.set(max_replaced_path(pool), max_size.to_string());
+                effect.base.max_replaced.insert(pool.to_owned(), max_size);
             }
         }
         effect.settings = settings;

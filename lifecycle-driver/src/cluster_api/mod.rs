@@ -181,7 +181,7 @@ impl ClusterApiDriver {
     /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
     #[must_use]
     pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.clone()));
+        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
         self
     }
 

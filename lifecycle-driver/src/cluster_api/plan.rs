@@ -340,7 +340,7 @@ async fn read_affected_machines(
     ctx.forecast.propose(|| {
         let machines = inventory.machines.as_deref().unwrap_or_default();
         let nodes = staged.observed.nodes_with_maas_machine();
-        predict_moves(document, &effect.to_saved_plan(), &nodes, machines)
+        predict_moves(document, &effect.to_plan(), &nodes, machines)
     });
 
     // The preflight check covers a new cluster.

@@ -8,6 +8,7 @@ mod operations;
 mod queries;
 mod selection;
 mod sets;
+mod size;
 mod target;
 
 use futures_util::future::BoxFuture;

@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, WatchSource, parse_request};
 use super::selection::mark_empty_selections;
+use super::size::Size;
 use super::target::{Resolved, Target};
 use crate::any::run_request::RunRequest;
 use crate::any::{AnyDriver, DocumentKind};
@@ -26,11 +27,11 @@ enum OperationRequest {
     // Draining workers needs the document, not only the name.
     Delete(Target),
     Replace(Target, ReplaceOptions),
-    Scale(Target, Option<String>, u32),
+    Scale(Target, Option<String>, Size),
     // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
-    ResizeGateway(Target, u32),
+    ResizeGateway(Target, Size),
     DeleteGateway(Target),
     UpgradeGateway(Target, ApplyOptions),
     DeleteProfile(Target),
@@ -210,11 +211,11 @@ fn dispatch(
             let Resolved { name, driver } = target.resolve(driver)?;
             driver.replace(&name, &options)?.into_json()
         }
-        OperationRequest::Scale(target, pool, size) => {
+        OperationRequest::Scale(target, pool, Size(size)) => {
             let Resolved { name, driver } = target.resolve(driver)?;
             driver.scale(&name, pool.as_deref(), size)?.into_json()
         }
-        OperationRequest::ResizeGateway(target, size) => {
+        OperationRequest::ResizeGateway(target, Size(size)) => {
             let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
             driver
                 .palette(call_name)?

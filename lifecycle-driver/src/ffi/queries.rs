@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, parse_request, to_json};
 use super::selection::mark_empty_selections;
+use super::size::Size;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
@@ -25,7 +26,7 @@ enum Query {
     Describe(Target),
     Kubeconfig(Target),
     PreviewReplace(Target, ReplaceOptions),
-    PreviewScale(Target, Option<String>, u32),
+    PreviewScale(Target, Option<String>, Size),
     MachineHolders,
     BeginMaintenance(MachineSet),
     EndMaintenance(MachineSet),
@@ -39,7 +40,7 @@ enum Query {
     PreflightGateway(DocumentArg),
     PreviewDeleteGateway(Target),
     PreviewUpgradeGateway(Target),
-    PreviewResizeGateway(Target, u32),
+    PreviewResizeGateway(Target, Size),
     GatewayStatus(Target),
     DescribeGateway(Target),
     GatewayQuestion(GatewayAnswers),
@@ -170,11 +171,11 @@ pub(super) async fn run_query(
                     .await?,
             )
         }
-        Query::PreviewScale(target, pool, size) => {
+        Query::PreviewScale(target, pool, Size(size)) => {
             let Resolved { name, driver } = target.resolve(driver)?;
             to_json(&driver.preview_scale(&name, pool.as_deref(), size).await?)
         }
-        Query::PreviewResizeGateway(target, size) => {
+        Query::PreviewResizeGateway(target, Size(size)) => {
             let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
             to_json(
                 &driver

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::digest::DigestKey;
-use crate::plan::saved_plan::{AffectedResource, SavedPlan};
+use crate::plan::digest::{DigestKey, DocumentDigest};
+use crate::plan::operation_plan::OperationPlan;
+use crate::plan::saved_plan::AffectedResource;
 use crate::plan::settings::PlannedSettings;
 use crate::status::{ObservedMachine, count};
 use crate::{ObservedNode, ResourceKind};
@@ -163,7 +164,7 @@ pub(super) struct Unrequested {
 #[derive(Clone, Debug)]
 pub(crate) struct Effect {
     /// The rest of the saved plan: its target and allocations, and deleted resources other than machines.
-    pub(crate) base: SavedPlan,
+    pub(crate) base: OperationPlan,
     pub(crate) settings: PlannedSettings,
     /// The fingerprints of the other versions of a pools document that its members record. MAAS does not store the pools'
     /// settings, so a new fingerprint is the only sign that another user has changed them.
@@ -173,7 +174,7 @@ pub(crate) struct Effect {
     /// Absent if the servers offer no key for the plan's digests.
     pub(super) key: Option<DigestKey>,
     /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
-    pub(super) former_fingerprint: Option<String>,
+    pub(super) former_fingerprint: Option<DocumentDigest>,
     /// An error for each field of the document that has a mask in place of a secret.
     pub(crate) masks: Vec<crate::Problem>,
     pub(super) takedowns: Vec<Takedown>,
@@ -187,7 +188,7 @@ pub(crate) struct Effect {
 }
 
 impl Effect {
-    pub(crate) fn new(base: SavedPlan) -> Self {
+    pub(crate) fn new(base: OperationPlan) -> Self {
         Self {
             base,
             settings: PlannedSettings::default(),

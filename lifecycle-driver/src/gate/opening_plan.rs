@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::effect::{Cause, Effect, add_count};
-use crate::plan::saved_plan::describe_excess_removals;
+use crate::plan::operation_plan::describe_excess_removals;
 
 impl Effect {
     /// Describes each change that `opening`, an earlier effect of the same document, has not shown.

@@ -10,9 +10,10 @@ use super::protections::Protections;
 use super::repave::Repave;
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::loss_limit::PoolSize;
+use crate::plan::operation_plan::OperationPlan;
 use crate::problem::problems_from_error;
 use crate::status::{Status, count};
-use crate::{ApplyOptions, Endpoints, Problem, Purpose, SavedPlan};
+use crate::{ApplyOptions, Endpoints, Problem, Purpose};
 
 /// How an operation relates to earlier work, which decides how it is compared with a saved plan.
 #[derive(Default)]
@@ -96,7 +97,7 @@ impl Proposal {
 
     /// Returns the proposal of an operation that has no plan, such as a repair.
     pub(crate) fn open_ended(name: &str) -> Self {
-        let base = SavedPlan::new(Purpose::Apply, name, Endpoints::default(), String::new());
+        let base = OperationPlan::new(Purpose::Apply, name, Endpoints::default(), String::new());
         Self {
             progress: Progress::OpenEnded,
             ..Self::new(Effect::new(base))

@@ -10,6 +10,7 @@ use super::effect::{Cause, Effect, Target, add_count};
 use super::masks::find_masks;
 use crate::plan::digest::{DigestKey, fingerprint_without_line_ends};
 use crate::plan::endpoints::Endpoints;
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::PlannedSettings;
 use crate::{Purpose, SavedPlan};
 
@@ -22,8 +23,8 @@ impl Effect {
         key: Option<DigestKey>,
     ) -> Self {
         let digest = fingerprint_without_line_ends(document);
-        let mut effect = Self::new(SavedPlan::new(Purpose::Apply, name, place, digest));
-        effect.former_fingerprint = Some(fingerprint(document));
+        let mut effect = Self::new(OperationPlan::new(Purpose::Apply, name, place, digest));
+        effect.former_fingerprint = Some(fingerprint(document).into());
         effect.key = key;
         effect.masks = find_masks(document);
         effect
@@ -41,8 +42,11 @@ impl Effect {
     }
 
     pub(crate) fn to_saved_plan(&self) -> SavedPlan {
-        let plan = self.build_plan(self.settings.clone(), self.key.as_ref(), |_| true);
-        plan.sort_and_compute_id()
+        self.to_plan().encode()
+    }
+
+    pub(crate) fn to_plan(&self) -> OperationPlan {
+        self.build_plan(self.settings.clone(), self.key.as_ref(), |_| true)
     }
 
     /// Hides the hashes in the engine's plan that could confirm a guessed secret.
@@ -55,15 +59,15 @@ impl Effect {
     /// Returns what `saved` must cover, in the form of that plan. `has_started` is true after a request under it.
     ///
     /// It omits what the back end does by itself, so that the result does not depend on the moment of a rolling update.
-    pub(crate) fn needs_of(&self, saved: &SavedPlan, has_started: bool) -> SavedPlan {
+    pub(crate) fn needs_of(&self, saved: &OperationPlan, has_started: bool) -> OperationPlan {
         let mut settings = self.settings.clone();
-        if has_started && let Some(approved) = saved.planned_settings() {
-            settings = settings.without_defaults(&approved, saved.uid.is_none());
+        if has_started && let Some(approved) = &saved.settings {
+            settings = settings.without_defaults(approved, saved.uid.is_none());
         }
 
         let is_bound_by_name =
             |node: &Target| !node.is_joining && !self.is_emptied_as_planned(node.pool(), saved);
-        let key = self.key.as_ref().filter(|_| saved.is_keyed());
+        let key = self.key.as_ref().filter(|_| saved.document.is_keyed);
         let mut needed = self.build_plan(settings, key, is_bound_by_name);
         subtract(&mut needed.chosen, &self.unrequested.removals);
         subtract(&mut needed.taken, &self.unrequested.allocations);
@@ -72,12 +76,12 @@ impl Effect {
         if self.former_fingerprint.as_ref() == Some(&saved.document) {
             needed.document.clone_from(&saved.document);
         }
-        needed.sort_and_compute_id()
+        needed
     }
 
     /// Palette removes a pool last, so a change that replaces all nodes may give it new ones first. Those are checked by
     /// their number.
-    fn is_emptied_as_planned(&self, pool: &str, saved: &SavedPlan) -> bool {
+    fn is_emptied_as_planned(&self, pool: &str, saved: &OperationPlan) -> bool {
         let lost_pools = || saved.lost.iter().filter_map(|node| node.pool.as_deref());
         let may_replace_pool = saved.place.palette.is_some()
             && lost_pools().any(|other| saved.taken.contains_key(other));
@@ -94,10 +98,10 @@ impl Effect {
         mut settings: PlannedSettings,
         key: Option<&DigestKey>,
         is_listed: impl Fn(&Target) -> bool,
-    ) -> SavedPlan {
+    ) -> OperationPlan {
         let mut plan = self.base.clone();
         if let Some(key) = key {
-            plan.add_key_to_document(key);
+            plan.document.add_key(key);
             settings = settings.with_key(key);
         }
         plan.set_settings(settings);
@@ -117,6 +121,7 @@ impl Effect {
                 None => plan.lost.extend(resources),
             }
         }
+        plan.sort();
         plan
     }
 }

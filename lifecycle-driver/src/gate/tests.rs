@@ -4,10 +4,11 @@ use std::sync::Arc;
 use lifecycle_core::{Code, Pct, arg};
 
 use super::{Cause, Consent, Effect, PoolChange, Proposal, Repave, Target};
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
     APPROVAL_NEEDED, AffectedResource, Endpoints, IN_MAINTENANCE, PLAN_CHANGED, Problem, Purpose,
-    ResourceKind, SavedPlan, TOO_MANY_LOST,
+    ResourceKind, TOO_MANY_LOST,
 };
 
 const EVERYTHING_ALLOWED: Consent = Consent {
@@ -35,7 +36,7 @@ fn workers(size: u32, cause: Option<Cause>) -> PoolChange<'static> {
 }
 
 fn propose(change: &PoolChange<'_>) -> Proposal {
-    let base = SavedPlan::new(Purpose::Apply, "edge", Endpoints::default(), String::new());
+    let base = OperationPlan::new(Purpose::Apply, "edge", Endpoints::default(), String::new());
     let mut effect = Effect::new(base);
     effect.add_pool(change);
 
@@ -56,7 +57,7 @@ fn names(names: &[&str]) -> BTreeSet<String> {
 
 fn under_plan_of(change: &PoolChange<'_>) -> OperationLimits {
     OperationLimits {
-        agreement: Some(Arc::new(propose(change).effect.to_saved_plan())),
+        agreement: Some(Arc::new(propose(change).effect.to_plan())),
         ..OperationLimits::default()
     }
 }
@@ -133,7 +134,7 @@ fn node_that_moves_to_another_zone_needs_approval_or_a_saved_plan() {
         proposal
     };
     let planned = OperationLimits {
-        agreement: Some(Arc::new(moved().effect.to_saved_plan())),
+        agreement: Some(Arc::new(moved().effect.to_plan())),
         ..OperationLimits::default()
     };
 

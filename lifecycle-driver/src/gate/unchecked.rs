@@ -5,9 +5,9 @@
 use super::effect::Effect;
 use super::protections::Protections;
 use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
-use crate::plan::settings::UNCHECKED;
+use crate::plan::operation_plan::OperationPlan;
 use crate::warning_codes::MAAS_UNCHECKED;
-use crate::{Problem, Purpose, SavedPlan};
+use crate::{Problem, Purpose};
 
 const OF_NODES: &str = "maintenance mode, locks, guest VMs";
 const GUESTS: &str = "guest VMs";
@@ -58,10 +58,10 @@ fn hidden_machines_warning(checks: &str) -> Problem {
         .hint(USE_ADMINISTRATORS_KEY)
 }
 
-impl SavedPlan {
+impl OperationPlan {
     pub(crate) fn unchecked_warning(&self) -> Option<Problem> {
         if !self.place.lacks_maas() {
-            return Some(hidden_machines_warning(self.settings()?.get(UNCHECKED)?));
+            return Some(hidden_machines_warning(self.unchecked.as_ref()?));
         }
 
         let others = match self.purpose {

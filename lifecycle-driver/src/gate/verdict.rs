@@ -4,8 +4,8 @@ use sdk_transport::Error;
 
 use super::proposal::{Consent, Progress, Proposal};
 use crate::Problem;
+use crate::plan::operation_plan::{OperationPlan, plan_changed_error};
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
 use crate::plan::text::outcome_so_far;
 use crate::problem::{problems_from_error, problems_to_error};
 use crate::reconcile::Reporter;
@@ -111,7 +111,7 @@ fn find_unshown(proposal: &Proposal, limits: &OperationLimits) -> Vec<String> {
     let has_saved_settings = limits
         .agreement
         .as_ref()
-        .is_some_and(|saved| saved.settings().is_some());
+        .is_some_and(|saved| saved.settings.is_some());
     let writes_settings = !matches!(proposal.progress, Progress::Idle | Progress::OpenEnded);
     match &limits.opening_plan {
         Some(opening) if writes_settings && !has_saved_settings => {
@@ -122,7 +122,11 @@ fn find_unshown(proposal: &Proposal, limits: &OperationLimits) -> Vec<String> {
 }
 
 /// Describes each change in `needed` that the saved plan does not cover.
-fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress) -> Vec<String> {
+fn find_unplanned(
+    saved: &OperationPlan,
+    mut needed: OperationPlan,
+    progress: &Progress,
+) -> Vec<String> {
     match progress {
         Progress::Fresh => saved.describe_unplanned_changes(&needed),
         Progress::FreshOrInterruptedCreation => saved.describe_excess_at_start(needed),
@@ -145,7 +149,7 @@ fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress)
             }
         }
         Progress::AwaitsCreation => {
-            let settings = needed.planned_settings();
+            let settings = needed.settings;
             settings.map_or_else(Vec::new, |settings| {
                 saved.describe_unplanned_settings(settings)
             })

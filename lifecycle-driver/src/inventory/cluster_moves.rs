@@ -9,12 +9,13 @@ use lifecycle_core::{Machine, MachineStatus, PoolSpec};
 
 use super::forecast::MachineMoves;
 use super::usage::Usage;
-use crate::{ObservedNode, SavedPlan};
+use crate::ObservedNode;
+use crate::plan::operation_plan::OperationPlan;
 
 /// `machines` are those of the document's resource pools, and `nodes` those that the cluster has now.
 pub(crate) fn predict_moves(
     document: &ClusterDocument,
-    plan: &SavedPlan,
+    plan: &OperationPlan,
     nodes: &[ObservedNode],
     machines: &[Machine],
 ) -> MachineMoves {
@@ -70,7 +71,7 @@ pub(crate) fn predict_moves(
 }
 
 /// A pool that is replaced twice still ends at its size.
-fn count_net_allocations(plan: &SavedPlan, pool: &PoolSpec) -> u32 {
+fn count_net_allocations(plan: &OperationPlan, pool: &PoolSpec) -> u32 {
     plan.taken
         .get(&pool.id)
         .map_or(0, |taken| pool.size.min(*taken))
@@ -79,7 +80,7 @@ fn count_net_allocations(plan: &SavedPlan, pool: &PoolSpec) -> u32 {
 /// Returns the nodes that the plan lists and, of those that the back end may choose, `remove_first` and then any.
 fn leaving_nodes<'n>(
     document: &ClusterDocument,
-    plan: &SavedPlan,
+    plan: &OperationPlan,
     nodes: &'n [ObservedNode],
 ) -> Vec<&'n ObservedNode> {
     let listed: BTreeSet<_> = plan.lost.iter().map(|resource| &resource.uid).collect();

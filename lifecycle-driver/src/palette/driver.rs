@@ -190,7 +190,7 @@ impl Driver {
     /// An operation that would exceed the plan finishes the work in progress and then fails with `PLAN_CHANGED`.
     #[must_use]
     pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.clone()));
+        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
         self
     }
 

@@ -8,7 +8,7 @@ use sdk_transport::Error;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-use super::saved_plan::plan_changed_error;
+use super::operation_plan::plan_changed_error;
 use super::settings::{ADDED, PlannedSettings, REMOVED, is_below_any};
 use super::text::{format_names, outcome_so_far};
 use crate::Problem;

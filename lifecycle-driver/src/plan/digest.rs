@@ -3,6 +3,7 @@
 //! Each digest has a key that only the servers know. Somebody who has the plan and the repository therefore cannot test
 //! a guessed secret against it.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -14,8 +15,42 @@ use sdk_transport::slots::SharedCache;
 use serde::Serialize;
 use serde_json::Value;
 
-/// Precedes the digest of a document in a plan that has a key.
-pub(super) const KEYED_PREFIX: &str = "keyed:";
+/// Identifies the document or request that a plan was made for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DocumentDigest {
+    pub(super) content: String,
+    /// The fingerprint of the `size` of each machine pool that can be scaled, which `content` omits.
+    pub(super) sizes: Option<String>,
+    /// Whether `content` and the plan's other digests have a key.
+    pub(crate) is_keyed: bool,
+}
+
+impl From<String> for DocumentDigest {
+    fn from(content: String) -> Self {
+        Self {
+            content,
+            ..Self::default()
+        }
+    }
+}
+
+impl DocumentDigest {
+    pub(crate) fn add_key(&mut self, key: &DigestKey) {
+        self.content = key.digest(&self.content);
+        self.is_keyed = true;
+    }
+
+    /// `sizes` is empty if the document has no pool that can be scaled.
+    pub(crate) fn bind_sizes(&mut self, sizes: &BTreeMap<String, u32>) {
+        self.sizes = (!sizes.is_empty()).then(|| fingerprint(sizes));
+    }
+
+    /// Returns whether `wanted` is the same document. A plan from an earlier release does not bind the sizes.
+    pub(super) fn accepts(&self, wanted: &Self) -> bool {
+        (&self.content, self.is_keyed) == (&wanted.content, wanted.is_keyed)
+            && (self.sizes.is_none() || self.sizes == wanted.sizes)
+    }
+}
 
 /// A random identifier that the servers show to every user, and that no plan contains.
 #[derive(Clone, PartialEq, Eq)]

@@ -11,6 +11,7 @@ pub(crate) mod kept_fields;
 pub(crate) mod line;
 pub(crate) mod loss_limit;
 pub(crate) mod markdown;
+pub(crate) mod operation_plan;
 pub(crate) mod overrides;
 pub(crate) mod pace;
 pub(crate) mod pinned_versions;

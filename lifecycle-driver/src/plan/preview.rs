@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::format_count;
 use super::line::LineKind;
+use super::operation_plan::PoolTurnover;
 use super::render::{PlanView, display_as_plan};
-use super::saved_plan::PoolTurnover;
 use super::steps::{describe_actions, timed_steps};
 use super::text::{append_lines, append_reports};
 use crate::remaining::text::{describe_releases_and_packs, names_by_group};
@@ -230,7 +230,10 @@ impl ClusterPreview {
         if self.feasible {
             view.notes.extend(self.plan.notes.iter().cloned());
         }
-        let autoscaled = self.agreement.iter().flat_map(SavedPlan::autoscaled_pools);
+        let autoscaled = self
+            .agreement
+            .iter()
+            .flat_map(|saved| saved.decode().max_replaced);
         view.notes.extend(autoscaled.map(|(pool, most)| {
             format!("Pool \"{pool}\" is autoscaled, so the plan covers up to {most} of its nodes.")
         }));
@@ -284,7 +287,7 @@ impl ClusterPreview {
 
     fn turnover(&self) -> BTreeMap<String, PoolTurnover> {
         if let Some(saved) = &self.agreement {
-            return saved.turnover();
+            return saved.decode().turnover();
         }
         PoolTurnover::of_plan(&self.plan)
     }

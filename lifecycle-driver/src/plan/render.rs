@@ -11,8 +11,9 @@ use sdk_transport::text::{OneLine, into_one_line};
 
 use super::format_count;
 use super::line::{Line, LineKind};
+use super::operation_plan::{OperationPlan, PoolTurnover};
 use super::pace::Pace;
-use super::saved_plan::PoolTurnover;
+use super::settings::PlannedSettings;
 use super::text::{MAX_LISTED_NAMES, join_names, with_remarks};
 use crate::{Problem, ResourceKind, SavedPlan};
 
@@ -113,12 +114,9 @@ impl PlanView {
     }
 
     /// Adds a row for each setting that a saved plan changes.
-    pub(crate) fn add_settings(&mut self, saved: &SavedPlan) {
-        for (name, change) in saved
-            .planned_settings()
-            .unwrap_or_default()
-            .describe_changes()
-        {
+    pub(crate) fn add_settings(&mut self, plan: &OperationPlan) {
+        let settings = plan.settings.iter();
+        for (name, change) in settings.flat_map(PlannedSettings::describe_changes) {
             self.add_row(LineKind::Update, name, change);
         }
     }

@@ -10,13 +10,12 @@ use lifecycle_core::Pct;
 use sdk_transport::Error;
 
 use super::loss_limit::{LossLimit, PoolSize, SetShare};
-use super::saved_plan::{
-    AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
-};
+use super::operation_plan::{OperationPlan, describe_excess_removals, plan_changed_error};
+use super::saved_plan::AffectedResource;
 use super::settings::PlannedSettings;
 
 impl PoolSize {
-    fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
+    fn describe_excess_over_saved_plan(&self, approved: &OperationPlan) -> Option<String> {
         let name = &self.name;
         let is_in_pool = |resource: &&AffectedResource| resource.pool.as_ref() == Some(name);
         let named =
@@ -31,9 +30,7 @@ impl PoolSize {
         let (removed, allowed) = if self.is_replaced {
             (
                 self.current,
-                named
-                    .max(taken)
-                    .max(approved.max_replaced(name).unwrap_or(0)),
+                named.max(taken).max(count(&approved.max_replaced)),
             )
         } else {
             (
@@ -47,9 +44,13 @@ impl PoolSize {
     /// Describes the nodes in use that the pool's replacement would remove, although the plan does not list them.
     ///
     /// A plan from an earlier release does not say which pools it replaces more than once, so only its sizes count.
-    fn describe_unlisted_nodes(&self, approved: &SavedPlan, needed: &SavedPlan) -> Vec<String> {
+    fn describe_unlisted_nodes(
+        &self,
+        approved: &OperationPlan,
+        needed: &OperationPlan,
+    ) -> Vec<String> {
         let is_replaced_once =
-            approved.settings().is_some() && !approved.replaces_repeatedly(&self.name);
+            approved.settings.is_some() && !approved.replaces_repeatedly(&self.name);
         // Another change may replace the nodes of a pool before the pool is removed.
         if !is_replaced_once || !self.is_replaced || self.desired == 0 {
             return Vec::new();
@@ -62,12 +63,12 @@ impl PoolSize {
     }
 }
 
-impl SavedPlan {
+impl OperationPlan {
     /// Returns whether this plan creates the resource, and `needed` is only what remains of that creation.
     fn covers_rest_of_creation(&self, needed: &Self) -> bool {
-        let settings = needed.planned_settings();
+        let settings = needed.settings.clone();
         self.uid.is_none()
-            && self.settings().is_some()
+            && self.settings.is_some()
             && needed.machines_lost() == 0
             && settings
                 .is_some_and(|settings| self.describe_unplanned_settings(settings).is_empty())
@@ -126,7 +127,7 @@ impl SavedPlan {
 /// The plans and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OperationLimits {
-    pub(crate) agreement: Option<Arc<SavedPlan>>,
+    pub(crate) agreement: Option<Arc<OperationPlan>>,
     pub(crate) max_lost: Option<Pct>,
     /// Set if `max_lost` limits a whole set of documents.
     pub(crate) share: Option<SetShare>,
@@ -182,7 +183,7 @@ impl OperationLimits {
     fn check_excess(
         &self,
         consequence: &str,
-        describe: impl FnOnce(&SavedPlan) -> Vec<String>,
+        describe: impl FnOnce(&OperationPlan) -> Vec<String>,
     ) -> Result<(), Error> {
         let Some(approved) = &self.agreement else {
             return Ok(());

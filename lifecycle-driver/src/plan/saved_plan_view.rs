@@ -4,6 +4,7 @@ use lifecycle_core::Plan;
 
 use super::format_count;
 use super::line::LineKind;
+use super::operation_plan::OperationPlan;
 use super::render::PlanView;
 use super::settings::{REGION_ERASES, pool_of_erasure};
 use crate::{Purpose, ResourceKind, SavedPlan};
@@ -11,7 +12,7 @@ use crate::{Purpose, ResourceKind, SavedPlan};
 /// What is left of a plan that is being applied.
 pub(crate) struct Remainder<'a> {
     pub(crate) view: &'a PlanView,
-    pub(crate) plan: &'a SavedPlan,
+    pub(crate) plan: &'a OperationPlan,
     /// Whether the back end is still working on an earlier request, which the view does not show.
     pub(crate) is_in_progress: bool,
 }
@@ -21,6 +22,7 @@ impl PlanView {
     #[must_use]
     pub fn of_saved_plan(saved: &SavedPlan, shows_all: bool) -> Self {
         let mut view = Self::new(&saved.name, Some(saved), shows_all);
+        let saved = &saved.decode();
         match saved.purpose {
             Purpose::Apply => view.add_changes(saved),
             Purpose::Service => view.add_takedowns(saved, LineKind::Update, "service"),
@@ -33,7 +35,7 @@ impl PlanView {
         view
     }
 
-    fn add_changes(&mut self, saved: &SavedPlan) {
+    fn add_changes(&mut self, saved: &OperationPlan) {
         self.add_settings(saved);
         let pools = saved.turnover();
         if pools.is_empty() {
@@ -49,7 +51,7 @@ impl PlanView {
         self.add_turnover(&pools, &Plan::default(), noun);
     }
 
-    fn add_takedowns(&mut self, saved: &SavedPlan, kind: LineKind, verb: &str) {
+    fn add_takedowns(&mut self, saved: &OperationPlan, kind: LineKind, verb: &str) {
         let resources = saved.lost.iter();
         for resource in resources.filter(|resource| resource.kind != ResourceKind::Machine) {
             self.add_row(
@@ -78,8 +80,8 @@ impl PlanView {
     }
 
     /// Marks the rows of the view of `saved` that an earlier run, or somebody else, has carried out.
-    pub(crate) fn mark_progress(&mut self, saved: &SavedPlan, rest: &Remainder<'_>) {
-        let moves = |plan: &SavedPlan, pool: &str| {
+    pub(crate) fn mark_progress(&mut self, saved: &OperationPlan, rest: &Remainder<'_>) {
+        let moves = |plan: &OperationPlan, pool: &str| {
             let turnover = plan.turnover().remove(pool).unwrap_or_default();
             turnover.leaving + turnover.joining
         };
@@ -115,8 +117,9 @@ impl PlanView {
 }
 
 /// Returns nothing for a plan that releases no machine, or that an earlier release has saved.
-fn describe_erasure(saved: &SavedPlan) -> Option<String> {
-    let settings = saved.settings().filter(|_| !saved.turnover().is_empty())?;
+fn describe_erasure(saved: &OperationPlan) -> Option<String> {
+    let settings = saved.settings.as_ref();
+    let settings = &settings.filter(|_| !saved.turnover().is_empty())?.new;
     let region_erases = settings.get(REGION_ERASES)?.parse::<bool>().ok();
     let erasing = settings
         .iter()

@@ -29,15 +29,8 @@ pub(crate) const MANIFESTS: &str = "/manifests/content";
 /// The last parts of the paths of a machine pool's `erase`, and of its `min_size` and `max_size`.
 const ERASE: &str = "erase";
 const BOUNDS: &str = "bounds";
-const MAX_REPLACED: &str = "max_replaced";
 /// The path of the region's own erasure in the plan of a deletion: `true`, `false` or `unknown`.
 pub(crate) const REGION_ERASES: &str = "region_erases_disks";
-/// The path of the checks that hidden machines have prevented in the plan of a deletion. The entry is no limit.
-pub(crate) const UNCHECKED: &str = "unchecked";
-
-/// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
-/// is no limit: a run takes another machine if one of these is no longer free.
-pub(crate) const PREFERRED_MACHINES: &str = "preferred_machines/";
 
 /// Precedes an earlier value that may be secret.
 const DIGEST_PREFIX: &str = "digest:";
@@ -186,7 +179,7 @@ impl PlannedSettings {
     pub(super) fn changes(&self) -> impl Iterator<Item = (&String, &String)> {
         self.new.iter().filter(|(path, value)| {
             let present = self.earlier.get(*path).and_then(|steps| steps.first());
-            is_binding(path) && !is_digest(path) && present != Some(*value)
+            !is_digest(path) && present != Some(*value)
         })
     }
 
@@ -196,6 +189,15 @@ impl PlannedSettings {
         below.new.retain(|path, _| is_below_any(path, parents));
         self.new.retain(|path, _| !below.new.contains_key(path));
         below
+    }
+
+    /// Keeps only what a saved plan stores.
+    pub(super) fn into_stored(self) -> Self {
+        Self {
+            new: self.new,
+            earlier: self.earlier,
+            ..Self::default()
+        }
     }
 
     /// Applies the key to every digest.
@@ -225,16 +227,12 @@ impl PlannedSettings {
     /// Describes each entry that `approved` does not cover.
     pub(super) fn describe_excess(&self, approved: &Self) -> Vec<String> {
         // A version that stays as it is matters only because another setting is written with it, so it comes last.
-        let mut binding: Vec<_> = self
-            .new
-            .iter()
-            .filter(|(path, _)| is_binding(path))
-            .collect();
-        binding.sort_by_key(|(path, value)| {
+        let mut entries: Vec<_> = self.new.iter().collect();
+        entries.sort_by_key(|(path, value)| {
             self.earlier.get(*path).and_then(|steps| steps.first()) == Some(*value)
         });
 
-        let excess = binding.into_iter().filter_map(|(path, value)| {
+        let excess = entries.into_iter().filter_map(|(path, value)| {
             describe_other_new_value(path, value, approved.new.get(path))
                 .or_else(|| self.describe_third_value(path, approved))
         });
@@ -314,19 +312,9 @@ fn to_text(value: &Value, if_absent: &str) -> String {
     }
 }
 
-fn is_binding(path: &str) -> bool {
-    path != UNCHECKED
-        && pool_of_preferred_machines(path).is_none()
-        && pool_of_max_replaced(path).is_none()
-}
-
 fn is_digest(path: &str) -> bool {
     let is_in_profile = path.starts_with("cluster_profile/") || path.starts_with("addon_profiles/");
     is_in_profile && path.rsplit('/').next() == Some(CONTENT)
-}
-
-pub(crate) fn pool_of_preferred_machines(path: &str) -> Option<&str> {
-    path.strip_prefix(PREFERRED_MACHINES)
 }
 
 pub(crate) fn erasure_path(pool: &str) -> String {
@@ -340,16 +328,6 @@ pub(crate) fn bounds_path(pool: &str) -> String {
 pub(crate) fn pool_of_erasure(path: &str) -> Option<&str> {
     let (pool, setting) = split_pool_path(path)?;
     (setting == ERASE).then_some(pool)
-}
-
-/// Returns the path of the most nodes that a plan may replace in an autoscaled pool.
-pub(crate) fn max_replaced_path(pool: &str) -> String {
-    format!("pools/{pool}/{MAX_REPLACED}")
-}
-
-pub(super) fn pool_of_max_replaced(path: &str) -> Option<&str> {
-    let (pool, setting) = split_pool_path(path)?;
-    (setting == MAX_REPLACED).then_some(pool)
 }
 
 /// Returns the pool and the rest of the path.

@@ -156,7 +156,7 @@ impl PoolDriver {
     /// finishes the work in progress and then fails with `PLAN_CHANGED`.
     #[must_use]
     pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.clone()));
+        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
         self
     }
 

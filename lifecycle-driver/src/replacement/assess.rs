@@ -17,10 +17,11 @@ use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::visibility::sees_all_machines;
 use crate::inventory::{list_candidate_machines, list_resource_pools};
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::text::format_names;
 use crate::status::count;
 use crate::warning_codes::NODE_NOT_READY;
-use crate::{ClusterPreview, ObservedNode, Problem, Purpose, SavedPlan};
+use crate::{ClusterPreview, ObservedNode, Problem, Purpose};
 
 pub(crate) async fn preview_replacement(
     env: &Environment,
@@ -103,7 +104,8 @@ impl Request<'_> {
     fn to_effect(&self, nodes: &[&ObservedNode]) -> Effect {
         let env = self.env;
         let request = fingerprint(&("replace", request_key(self.options), &self.options.keep_out));
-        let mut base = SavedPlan::new(Purpose::Apply, &env.cluster, env.endpoints.clone(), request);
+        let mut base =
+            OperationPlan::new(Purpose::Apply, &env.cluster, env.endpoints.clone(), request);
         base.uid = Some(self.facts.uid.clone());
 
         let mut effect = Effect::new(base);

@@ -13,7 +13,7 @@ use crate::any::AnyDocument;
 use crate::any::Described;
 use crate::any::offline_preview::OfflinePreview;
 use crate::plan::loss_limit::SetLimit;
-use crate::plan::saved_plan::PoolTurnover;
+use crate::plan::operation_plan::PoolTurnover;
 use lifecycle_core::Pct;
 
 /// A document and its earlier version.

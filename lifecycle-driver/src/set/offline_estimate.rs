@@ -8,7 +8,7 @@ use super::offline::{Versions, count_machines};
 use super::schedule::{Capacity, Footprint, Lock, Need, RunEstimate, ScheduleOptions};
 use crate::any::offline_preview::OfflinePreview;
 use crate::any::{Described, DocumentKind};
-use crate::plan::saved_plan::PoolTurnover;
+use crate::plan::operation_plan::PoolTurnover;
 
 /// Returns `None` if the documents run one at a time, or cannot run. Default for `spare_machines`: enough for all.
 #[must_use]

@@ -224,8 +224,9 @@ impl ReviewedPlan {
             return;
         };
         // After somebody else's change, a row can be missing without being done.
-        let settings = plan.planned_settings().unwrap_or_default();
-        if !self.saved.describe_unplanned_settings(settings).is_empty() {
+        let (saved, needed) = (self.saved.decode(), plan.decode());
+        let settings = needed.settings.clone().unwrap_or_default();
+        if !saved.describe_unplanned_settings(settings).is_empty() {
             return;
         }
 
@@ -234,7 +235,7 @@ impl ReviewedPlan {
                 Some(_) => current.view(shows_all),
                 None => PlanView::of_saved_plan(plan, shows_all),
             },
-            plan,
+            plan: &needed,
             is_in_progress: match current {
                 AnyPreview::ClusterPreview(cluster) => cluster
                     .unfinished
@@ -242,7 +243,7 @@ impl ReviewedPlan {
                 _ => !plan.unfinished.is_empty(),
             },
         };
-        view.mark_progress(&self.saved, &rest);
+        view.mark_progress(&saved, &rest);
     }
 }
 

@@ -179,7 +179,7 @@ impl MachineHandle {
         Diagnosis {
             system_id: machine.system_id.clone(),
             hostname: machine.hostname.clone(),
-            status_name: machine.status_name.clone(),
+            status_name: clean(&machine.status_name),
             reason,
             failed_scripts: failed,
             events,

@@ -45,10 +45,11 @@ async fn lists_have_resource_specific_default_columns() {
             "{words}: {out}"
         );
     }
-    let (_, out, _) = palette_maas(
+    let (code, out, err) = palette_maas(
         "maas machines list --status Ready --pool pool-a --zone zone-b --min-cpu 999 -o name",
     )
     .await;
+    assert_eq!(code, 0, "{err}");
     assert_eq!(out, "", "an empty list prints no line");
 }
 

@@ -232,7 +232,7 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
         let palette = palette?;
         let world = new_cluster_planning_input(context, document, maas, &palette)?;
         if matches!(palette.cluster, Ok(None)) {
-            let required = creation_effect(context, document).to_saved_plan();
+            let required = creation_effect(context, document).to_plan();
             let moves = || predict_moves(document, &required, &[], &world.observed.machines);
             context.forecast.propose(moves);
         }

@@ -71,6 +71,9 @@ pub(crate) async fn export_document(
     for profile in &profiles {
         warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
     }
+    remove_overrides(&mut document, "has a credential", |text| {
+        !pack_values::split_credentials(text).1.is_empty()
+    });
     for warning in [warnings, omitted_settings(&stored, context.clock.now())].concat() {
         warn(&warning);
     }
@@ -121,7 +124,8 @@ pub(crate) async fn export_cluster_api_document(
         ));
     }
 
-    remove_palette_overrides(&mut document);
+    document.pause_agent_upgrades = None;
+    remove_overrides(&mut document, "only Palette supports", |_| true);
 
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
@@ -141,12 +145,11 @@ pub(crate) async fn export_cluster_api_document(
     Ok(document)
 }
 
-fn remove_palette_overrides(document: &mut ClusterDocument) {
-    document.pause_agent_upgrades = None;
+fn remove_overrides(document: &mut ClusterDocument, reason: &str, is_removed: fn(&str) -> bool) {
     let remove = |pool: &str, field: &str, text: &mut Option<String>| {
-        if text.take().is_some() {
+        if text.take_if(|text| is_removed(text)).is_some() {
             warn(&format!(
-                "the document omits `{field}` of pool \"{pool}\", which only Palette supports"
+                "the document omits `{field}` of pool \"{pool}\", which {reason}"
             ));
         }
     };

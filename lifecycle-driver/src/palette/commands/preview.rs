@@ -125,7 +125,7 @@ pub(crate) async fn assess_existing_cluster(
     );
 
     context.forecast.propose(|| {
-        let required = diff.effect.to_saved_plan();
+        let required = diff.effect.to_plan();
         let machines = &diff.world.observed.machines;
         predict_moves(source.document, &required, &diff.status.nodes, machines)
     });
@@ -155,7 +155,7 @@ fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<P
                 .iter()
                 .any(|resources| !resources.namespaces.is_empty()),
             (key, Some(pool)) => has_kept_value(pool, key),
-            // A project or the tenant can pause the agent upgrades of all its clusters, so that setting gets no warning.
+            ("pause_agent_upgrades", _) => stored.are_agent_upgrades_paused,
             _ => false,
         };
     let fields = KeptField::omitted_by(source.document);

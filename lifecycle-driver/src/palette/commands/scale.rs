@@ -30,15 +30,15 @@ use crate::palette::plan::vendor_limits::empty_pool_warning;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::palette::store::node_pool_spec::gb_to_gib;
-use crate::plan::saved_plan::plan_changed_error;
+use crate::plan::operation_plan::OperationPlan;
+use crate::plan::operation_plan::plan_changed_error;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
 use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::status::count;
 use crate::{
-    AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
-    Unfinished,
+    AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, Status, Unfinished,
 };
 
 /// After this time without progress, the pool is read again to see whether it still has the awaited size.
@@ -247,7 +247,7 @@ impl Resize {
     fn to_effect(&self, current: u32) -> Effect {
         let request = fingerprint(&(&self.pool, self.size));
         let endpoints = self.context.endpoints();
-        let mut base = SavedPlan::new(Purpose::Apply, &self.stored.name, endpoints, request);
+        let mut base = OperationPlan::new(Purpose::Apply, &self.stored.name, endpoints, request);
         base.uid = Some(self.stored.uid.clone());
 
         let mut effect = Effect::new(base);

@@ -38,8 +38,8 @@ use crate::palette::store::stored_forms::{
 };
 use crate::plan::binding::concurrent_change_warning;
 use crate::plan::loss_limit::ClusterLosses;
+use crate::plan::operation_plan::plan_changed_error;
 use crate::plan::planned_vs_actual::FiguresRecorder;
-use crate::plan::saved_plan::plan_changed_error;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};

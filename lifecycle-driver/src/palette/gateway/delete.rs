@@ -23,11 +23,12 @@ use crate::palette::plan::effects::deletion_effect;
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_deletion_started};
 use crate::palette::store::profiles::in_scope_of;
+use crate::plan::operation_plan::OperationPlan;
 use crate::problem::{ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Supervisor, Wait, poll_until};
 use crate::releases::{ReleaseRecord, record_not_saved_warning};
 use crate::status::count;
-use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
+use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind};
 
 /// If the gateway's cluster has not begun deleting this long after the reset, Palette is not going to delete it.
 const RESET_EFFECT_MS: Millis = 15 * 60_000;
@@ -91,7 +92,7 @@ async fn watch_gateway_cluster<'a>(
 async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {
     let name = &gateway.metadata.name;
     let uid = &gateway.metadata.uid;
-    let base = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
+    let base = OperationPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let mut clusters = context.palette.gateway(uid).clusters().await?.clone();
     let cluster_uid = find_cluster_uid(gateway);
     clusters.retain(|cluster| {

@@ -147,12 +147,10 @@ async fn admit_installation(
 /// Returns a context whose saved plan is for the cluster document that was derived from the gateway's.
 fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
-    let approved = scoped.limits.agreement.as_deref().cloned();
-    let fingerprint = Effect::for_cluster(cluster, context.endpoints(), None)
-        .base
-        .document;
-    scoped.limits.agreement =
-        approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
+    if let Some(approved) = &mut scoped.limits.agreement {
+        let effect = Effect::for_cluster(cluster, context.endpoints(), None);
+        Arc::make_mut(approved).document = effect.base.document;
+    }
     scoped
 }
 

@@ -155,7 +155,7 @@ fn check_gateway_machines(
         sent.control_plane.machines.tags.clear();
     }
     let machines = inventory.machines.as_deref().unwrap_or_default();
-    let required = creation_effect(context, &sent).to_saved_plan();
+    let required = creation_effect(context, &sent).to_plan();
     context
         .forecast
         .propose(|| predict_moves(&sent, &required, &[], machines));

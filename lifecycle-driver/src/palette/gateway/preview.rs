@@ -25,7 +25,7 @@ pub(super) fn propose_installation(
     bootstrap: Option<&BootstrapCluster>,
 ) -> Proposal {
     let mut effect = creation_effect(context, &to_cluster_document(gateway));
-    effect.base.document = fingerprint(gateway);
+    effect.base.document = fingerprint(gateway).into();
     if let Some(bootstrap) = bootstrap {
         effect.settings = bootstrap.planned_settings();
     }
@@ -95,7 +95,7 @@ async fn assess_installed_gateway(
     let Assessment {
         preview, proposal, ..
     } = &mut assessed;
-    proposal.effect.base.document = fingerprint(gateway);
+    proposal.effect.base.document = fingerprint(gateway).into();
     if preview.feasible {
         preview.agreement = Some(proposal.effect.to_saved_plan());
     }

@@ -21,12 +21,13 @@ use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::update::blocked_plan_error;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::CONTENT;
 use crate::problem::plan_blocking_problems;
 use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::remaining::{WorkKind, of_kind};
 use crate::status::count;
-use crate::{Change, ClusterPreview, Problem, Purpose, SavedPlan, Status, Unfinished};
+use crate::{Change, ClusterPreview, Problem, Purpose, Status, Unfinished};
 
 /// A gateway, and the updates that Palette offers for it.
 pub(crate) struct GatewayUpgrade {
@@ -99,7 +100,7 @@ impl GatewayUpgrade {
 
     pub(crate) async fn assess(&self) -> Result<Assessment<ClusterPreview>, Error> {
         let context = &self.context;
-        let mut base = SavedPlan::new(
+        let mut base = OperationPlan::new(
             Purpose::Apply,
             self.name(),
             context.endpoints(),

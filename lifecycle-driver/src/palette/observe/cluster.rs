@@ -134,9 +134,13 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .annotations
             .get(AGENT_LOCK_ANNOTATION)
             .is_some_and(|value| value == "true"),
-        has_location: status
-            .location
-            .is_some_and(|location| location != Default::default()),
+        has_location: status.location.is_some_and(|mut location| {
+            // Palette reports a missing location as zeros.
+            location
+                .coordinates
+                .take_if(|point| *point == Default::default());
+            location != Default::default()
+        }),
         upgrade_count: status.upgrades.len(),
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,

@@ -15,8 +15,9 @@ use crate::palette::observe::inventory::PaletteInventory;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_deletion_started};
 
 use crate::plan::digest::DigestKey;
-use crate::plan::settings::{ADDED, PlannedSettings, max_replaced_path};
-use crate::{AffectedResource, Purpose, Resource, SavedPlan, Status};
+use crate::plan::operation_plan::OperationPlan;
+use crate::plan::settings::{ADDED, PlannedSettings};
+use crate::{AffectedResource, Purpose, Resource, Status};
 
 /// Returns the allocations of a new cluster or gateway.
 pub(crate) fn creation_effect(context: &Context, document: &ClusterDocument) -> Effect {
@@ -87,9 +88,7 @@ impl Update<'_> {
             effect.add_pool(&self.pool_change(&pool.id, pool.size));
             if let Some((_, max_size)) = self.stored.pool(&pool.id).and_then(autoscaling_bounds) {
                 if effect.replaces_nodes_of(&pool.id) {
-                    effect
-                        .settings
-                        .set(max_replaced_path(&pool.id), max_size.to_string());
+                    effect.base.max_replaced.insert(pool.id.clone(), max_size);
                 }
                 effect
                     .settings
@@ -141,7 +140,7 @@ impl Update<'_> {
 }
 
 /// Adds the nodes of a cluster or gateway to the plan of its deletion.
-pub(crate) fn deletion_effect(base: SavedPlan, status: &Status) -> Effect {
+pub(crate) fn deletion_effect(base: OperationPlan, status: &Status) -> Effect {
     let cause = if is_deletion_started(status) {
         Cause::EarlierRequest
     } else {
@@ -159,7 +158,7 @@ pub(crate) fn to_affected_resource(resource: &Resource) -> AffectedResource {
 
 /// Returns the effect of deleting the cloud accounts of a cluster that no longer exists.
 pub(crate) fn cleanup_effect(context: &Context, name: &str, accounts: &[Resource]) -> Effect {
-    let mut base = SavedPlan::new(Purpose::Delete, name, context.endpoints(), String::new());
+    let mut base = OperationPlan::new(Purpose::Delete, name, context.endpoints(), String::new());
     base.lost = accounts.iter().map(to_affected_resource).collect();
     Effect::new(base)
 }

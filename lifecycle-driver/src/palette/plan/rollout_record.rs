@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use palette_client::NodePool;
 
-use super::diff::{ChangeStep, ClusterDiff, ReplacedNodes, UpdateRequest};
+use super::diff::{ChangeStep, ClusterDiff, PendingRepave, ReplacedNodes, UpdateRequest};
 use super::profiles::compare::ProfileComparison;
 use crate::palette::observe::rollout::RolloutTracker;
 use crate::palette::store::cluster::StoredCluster;
@@ -34,12 +34,17 @@ pub(crate) fn record_for_steps(
 ) -> Option<RolloutRecord> {
     let mut record = record_of_remaining_work(tracker, &diff.stored, &diff.status);
     let mut has_change = false;
+    // While another client's change awaits approval, the nodes do not have the stored values. A step may restore theirs.
+    let has_unapproved_values =
+        diff.changes.pending_repave == PendingRepave::AwaitsApproval(ReplacedNodes::All);
     for pool in &diff.stored.pools {
         let mut replacement = Replacement::default();
         let steps = steps.iter();
         for step in steps.filter(|step| diff.changes.does_step_replace_pool(step, &pool.name)) {
             replacement.add_step(step, &diff.stored, pool);
         }
+        let certain = &mut replacement.certain;
+        certain.retain(|setting, _| setting.is_in_profile() || !has_unapproved_values);
         if !replacement.changing.is_empty() {
             add_replacement(&mut record, &diff.status, &pool.name, replacement);
             has_change = true;
@@ -92,11 +97,15 @@ pub(crate) fn record_for_pending_repave(
 
     let mut record = record_of_remaining_work(tracker, &diff.stored, &diff.status);
     record.expected_upgrades = 1;
+    let changing = match diff.changes.pending_repave {
+        PendingRepave::AwaitsApproval(ReplacedNodes::All) => &NodeSetting::ALL[..],
+        _ => &NodeSetting::IN_PROFILE,
+    };
     for pool in pools {
         let running = diff.changes.approved_version.iter();
         let running = running.map(|version| (NodeSetting::KubernetesVersion, version.to_string()));
         let replacement = Replacement {
-            changing: NodeSetting::IN_PROFILE.into(),
+            changing: changing.iter().copied().collect(),
             certain: running.collect(),
         };
         add_replacement(&mut record, &diff.status, pool, replacement);

@@ -41,6 +41,7 @@ use crate::palette::store::gateway_cluster::{
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use crate::palette::store::packs::{kubernetes_version, published_packs};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
+use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank};
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::constraints::ignored_constraint_warnings;
@@ -327,12 +328,14 @@ fn diff_cluster(
     let is_recorded_repave = recorded_pools.is_some();
     if status.repave_pending && cause == RepaveCause::ThisRun {
         let desired = scaled.cluster_profile.as_ref();
-        adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
-        if let Some(pools) = recorded_pools
-            && let PendingRepave::AwaitsApproval(replaces) = &mut changes.pending_repave
-        {
-            *replaces = ReplacedNodes::Pools(pools);
-        }
+        adjust_for_pending_repave(
+            &mut changes,
+            &stored.name,
+            reasons,
+            desired,
+            profile,
+            recorded_pools,
+        );
     }
 
     if is_gateway_cluster(document) && changes.changed_pools().next().is_some() {
@@ -347,6 +350,7 @@ fn diff_cluster(
     record_delayed_pools(document, &mut changes);
     if !is_recorded_repave {
         record_pending_repave(&profiles, &mut changes);
+        record_kept_overrides(document, &stored, &mut changes);
     }
     let named = document.cluster_profile.as_ref();
     check_kubernetes_version(&mut changes, &stored, named, profile);
@@ -479,6 +483,49 @@ fn record_pending_repave(profiles: &ObservedProfiles, changes: &mut ChangeSet) {
     match profiles.at(CLUSTER_PROFILE) {
         Some(resolved) => changes.settings.extend(resolved_versions(resolved)),
         None => changes.settings.set("pending_repave", "approved"),
+    }
+}
+
+/// A repave that is not for a pack also installs the overrides that the document omits, whoever has changed them.
+fn record_kept_overrides(
+    document: &ClusterDocument,
+    stored: &StoredCluster,
+    changes: &mut ChangeSet,
+) {
+    if changes.pending_repave != PendingRepave::AwaitsApproval(ReplacedNodes::All) {
+        return;
+    }
+
+    for pool in &stored.pools {
+        let worker = document.workers.iter().find(|it| it.name == pool.name);
+        let health_check = if pool.is_control_plane {
+            document.control_plane.health_check_override.as_ref()
+        } else {
+            worker.and_then(|it| it.health_check_override.as_ref())
+        };
+        let kubeadm = worker.and_then(|it| it.kubeadm_override.as_ref());
+        for (field, desired, text) in [
+            (
+                HEALTH_CHECK_OVERRIDE,
+                health_check,
+                &pool.health_check_configuration,
+            ),
+            (
+                KUBEADM_OVERRIDE,
+                kubeadm,
+                &pool.override_kubeadm_configuration,
+            ),
+            (
+                "cluster_api_configuration",
+                None,
+                &pool.cluster_api_configuration,
+            ),
+        ] {
+            if desired.is_none() && text.as_deref().is_some_and(|text| !is_blank(text)) {
+                let path = format!("pending_repave/pools/{}/{field}", pool.name);
+                changes.settings.change_secret(path, text.as_ref());
+            }
+        }
     }
 }
 

@@ -8,9 +8,10 @@ use super::results::DeletedProfile;
 use super::stored::{ProfileVersions, StoredProfile};
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
+use crate::plan::operation_plan::OperationPlan;
 use crate::problem::none_if_not_found;
 use crate::reconcile::Supervisor;
-use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind, SavedPlan};
+use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind};
 
 async fn plan_deletion(
     context: &Context,
@@ -34,7 +35,7 @@ async fn plan_deletion(
 
     let kind = ResourceKind::ClusterProfile;
     let uid = stored.uid();
-    let mut required = SavedPlan::for_delete(kind, name, uid, versions.context.endpoints());
+    let mut required = OperationPlan::for_delete(kind, name, uid, versions.context.endpoints());
     required.lost = vec![AffectedResource::new(
         kind,
         &format!("{name} {}", stored.profile.spec.version),

@@ -15,6 +15,7 @@ use super::status::has_leftover_tags;
 use crate::deletion::with_erasure_if_planned;
 use crate::gate::{Admission, Cause, Progress, Proposal};
 use crate::plan::format_count;
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::erasure_path;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -34,7 +35,7 @@ use crate::pools::store::annotations::erase_name;
 use crate::pools::store::lease::DELETION_FINGERPRINT;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::reconcile::Reporter;
-use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
+use crate::{DeletionPreview, Problem, Purpose as PlanPurpose};
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";
@@ -142,7 +143,7 @@ async fn propose_deletion(
         warn(&warning.to_string());
     }
 
-    let base = SavedPlan::new(
+    let base = OperationPlan::new(
         PlanPurpose::Delete,
         &snapshot.name,
         ctx.endpoints(),

@@ -192,7 +192,7 @@ impl ServiceTargets {
     #[must_use]
     pub fn plan(mut self, agreement: &SavedPlan) -> Self {
         if let Access::Connected(targets) = &mut self.access {
-            targets.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
+            targets.ctx.limits.agreement = Some(Arc::new(agreement.decode()));
         }
         self
     }

@@ -10,7 +10,7 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind};
 
 use crate::gate::{Permit, RecoveryPermit};
-use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
+use crate::plan::operation_plan::{OperationPlan, plan_changed_error};
 use crate::pools::context::error_codes::NOT_SERVICED;
 use crate::pools::context::identity::Identity;
 use crate::pools::context::{Access, Context, locked_error};
@@ -23,7 +23,7 @@ use crate::pools::store::ownership::{is_retiring, power_on_obstacle};
 pub(crate) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
-    approved: Option<&'a SavedPlan>,
+    approved: Option<&'a OperationPlan>,
     access: Access,
     /// Set for the commands that begin and end maintenance.
     ignores_maintenance: bool,

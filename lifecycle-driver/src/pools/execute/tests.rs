@@ -5,6 +5,8 @@ use maas_client::{Client, Machine, NodeStatus, PowerState};
 use serde_json::json;
 
 use super::state::ReconcileState;
+use crate::Purpose as PlanPurpose;
+use crate::plan::operation_plan::OperationPlan;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
@@ -18,7 +20,6 @@ use crate::pools::plan::saved_plan::{is_in_saved_plan, to_saved_plan_entry};
 use crate::pools::store::drain_pause::DrainPause;
 use crate::pools::store::member::Member;
 use crate::pools::store::transitions::{self, Updates};
-use crate::{Purpose as PlanPurpose, SavedPlan};
 
 const NOW_MS: Millis = 1_800_000_000_000;
 const MINUTE_MS: Millis = 60_000;
@@ -157,7 +158,7 @@ fn tick_is_done_only_if_every_member_is_in_service_and_up_to_date() {
 #[test]
 fn action_outside_the_saved_plan_is_withheld_with_its_reason() {
     let mut ctx = context();
-    let empty = SavedPlan::new(PlanPurpose::Apply, "lab", ctx.endpoints(), String::new());
+    let empty = OperationPlan::new(PlanPurpose::Apply, "lab", ctx.endpoints(), String::new());
     ctx.limits.agreement = Some(empty.into());
 
     let cases: [&[&str]; 2] = [&["old", ""], &["free"]];
@@ -180,7 +181,7 @@ fn action_outside_the_saved_plan_is_withheld_with_its_reason() {
 #[test]
 fn saved_plan_covers_only_the_machines_that_it_lists() {
     let desired = desired("size: 1");
-    let mut saved = SavedPlan::new(
+    let mut saved = OperationPlan::new(
         PlanPurpose::Apply,
         "lab",
         context().endpoints(),

@@ -11,9 +11,10 @@ use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World, 
 use maas_client::{DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
+use crate::Problem;
 use crate::inventory::machine_from_maas;
 use crate::plan::join_names_truncated;
-use crate::plan::settings::pool_of_preferred_machines;
+use crate::plan::operation_plan::OperationPlan;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
 use crate::pools::observe::deploy_checks::DeployChecks;
 use crate::pools::observe::deploy_requirements::{DeployRequirements, candidate_machines};
@@ -23,7 +24,6 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::obstacles::{has_unreported_hardware, is_uncommissioned_vm};
-use crate::{Problem, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.
@@ -65,14 +65,11 @@ impl Candidates {
     }
 
     /// Makes a preview name the machines of a saved plan again, as long as they are free.
-    pub(crate) fn follow_saved_plan(&mut self, approved: &SavedPlan) {
-        for (path, system_ids) in approved.settings().into_iter().flatten() {
-            let Some(pool) = pool_of_preferred_machines(path) else {
-                continue;
-            };
-            for (position, system_id) in (0..).zip(system_ids.split(' ')) {
+    pub(crate) fn follow_saved_plan(&mut self, approved: &OperationPlan) {
+        for (pool, system_ids) in &approved.preferred_machines {
+            for (position, system_id) in (0..).zip(system_ids) {
                 self.planned
-                    .entry(system_id.to_owned())
+                    .entry(system_id.clone())
                     .or_insert_with(|| PlannedAllocation::new(&approved.name, pool, position));
             }
         }

@@ -6,22 +6,23 @@ use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
 use maas_client::NodeStatus;
 use sdk_transport::Error;
 
+use crate::ResourceKind;
 use crate::gate::{Cause, Effect, Progress, Proposal, Target};
+use crate::plan::operation_plan::OperationPlan;
+use crate::plan::operation_plan::plan_changed_error;
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
-use crate::plan::settings::PREFERRED_MACHINES;
+use crate::plan::saved_plan::AffectedResource;
 use crate::plan::text::outcome_so_far;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::status::count;
-use crate::{ResourceKind, SavedPlan};
 
 /// Whether the saved plan allows deploying, releasing or powering off this machine.
 ///
 /// A machine allocated under the plan is covered only until it has been ready: the plan lists no loss for it.
 pub(crate) fn is_in_saved_plan(
-    approved: &SavedPlan,
+    approved: &OperationPlan,
     machine: &Member,
     has_been_ready: bool,
 ) -> bool {
@@ -46,7 +47,7 @@ pub(crate) fn ids_to_release<'a>(
     ids.collect()
 }
 
-fn was_allocated_by_saved_plan(machine: &Member, approved: &SavedPlan) -> bool {
+fn was_allocated_by_saved_plan(machine: &Member, approved: &OperationPlan) -> bool {
     machine.saved_plan_id.as_ref() == Some(&approved.id)
 }
 
@@ -79,7 +80,7 @@ pub(crate) fn to_saved_plan_entry(machine: &Member, pool: Option<&String>) -> Af
 /// Returns the effect of taking down the members for which `is_affected` holds. Its saved plan also lists every member
 /// that is not in service.
 pub(crate) fn effect_on_members(
-    base: SavedPlan,
+    base: OperationPlan,
     snapshot: &Snapshot,
     cause: Cause,
     is_affected: impl Fn(&Member) -> bool,
@@ -141,18 +142,12 @@ pub(crate) fn propose(effect: Effect, snapshot: &Snapshot, limits: &OperationLim
 }
 
 pub(crate) fn add_allocations(effect: &mut Effect, plan: &Plan) {
-    let mut by_pool: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { system_id, .. }, Some(pool)) = (&action.verb, action.pool()) {
             *effect.base.taken.entry(pool.to_owned()).or_default() += 1;
-            by_pool.entry(pool).or_default().push(system_id);
+            let preferred = effect.base.preferred_machines.entry(pool.to_owned());
+            preferred.or_default().push(system_id.clone());
         }
-    }
-
-    for (pool, system_ids) in by_pool {
-        effect
-            .settings
-            .set(format!("{PREFERRED_MACHINES}{pool}"), system_ids.join(" "));
     }
 }
 
@@ -202,7 +197,7 @@ impl SavedPlanDrift {
     pub(crate) fn drop_unapproved_actions(
         &mut self,
         actions: &mut Vec<Action>,
-        approved: Option<&SavedPlan>,
+        approved: Option<&OperationPlan>,
         snapshot: &Snapshot,
         spec: &ClusterSpec,
     ) {
@@ -304,7 +299,7 @@ impl SavedPlanDrift {
 
 /// Counts the machines of each pool. Machines in `releasing` do not count as allocated, because they will be replaced.
 fn count_machines_by_pool(
-    approved: &SavedPlan,
+    approved: &OperationPlan,
     snapshot: &Snapshot,
     releasing: &BTreeSet<&str>,
 ) -> BTreeMap<String, PoolCounts> {

@@ -112,7 +112,7 @@ impl DeletionRun {
             .any(|(target, preview)| {
                 let is_accepted = target.driver.limits().accepts_unknown_maas;
                 saved_plan(preview).is_some_and(|plan| {
-                    Effect::new(plan.clone())
+                    Effect::new(plan.decode())
                         .check_unknown_maas(is_accepted)
                         .is_err()
                 })

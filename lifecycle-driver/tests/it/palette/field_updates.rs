@@ -189,7 +189,7 @@ async fn all_supported_field_changes_converge_in_one_update() {
         let last = &events[events.len().saturating_sub(30)..];
         panic!("{error}\n{last:#?}")
     });
-    assert_eq!(updated.changes.len(), 12, "{:?}", updated.changes);
+    assert_eq!(updated.changes.len(), 13, "{:?}", updated.changes);
     let again = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(again.changes, []);
 }

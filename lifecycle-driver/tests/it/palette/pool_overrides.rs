@@ -158,3 +158,61 @@ async fn invalid_override_is_rejected_without_its_text() {
         );
     }
 }
+
+/// Returns a running cluster, in which a colleague has requested this change of the workers.
+async fn start_with_pending_change(change: NodePoolUpdate) -> ProfilesFixture {
+    let lab = ProfilesFixture::start().await;
+    lab.set_rules(json!({"repaves_for_overrides": true, "every_repave_needs_approval": true}));
+    lab.apply().await.unwrap();
+    let cluster = lab.palette.cluster("shop");
+    cluster.update_node_pool("workers", &change).await.unwrap();
+    lab
+}
+
+#[tokio::test]
+async fn saved_plan_approves_a_pending_repave_only_with_the_overrides_that_it_saw() {
+    let pending = || NodePoolUpdate::new().health_check_configuration(HEALTH_CHECK);
+    for later in [
+        None,
+        Some(NodePoolUpdate::new().kubeadm_configuration(KUBEADM)),
+        Some(NodePoolUpdate::new().health_check_configuration("maxUnhealthy: 2")),
+    ] {
+        let mut lab = start_with_pending_change(pending()).await;
+        lab.fields["workers"][0]["labels"] = json!({"team": "shop"});
+        let preview = lab.driver.preview(&lab.document()).await.unwrap();
+        assert_contains(&preview, &["pool 'workers' changed", "scope: unknown"]);
+
+        let before = node_uids(&lab).await;
+        if let Some(later) = &later {
+            let cluster = lab.palette.cluster("shop");
+            cluster.update_node_pool("workers", later).await.unwrap();
+        }
+        let bound = lab.driver.clone().plan(&preview.agreement.unwrap());
+        let result = bound.apply(&lab.document(), &ApplyOptions::new()).await;
+
+        assert_eq!(node_uids(&lab).await == before, later.is_some());
+        match later {
+            None => drop(result.unwrap()),
+            Some(_) => assert_contains(result.unwrap_err(), &[PLAN_CHANGED, "pending_repave"]),
+        }
+    }
+}
+
+#[tokio::test]
+async fn reverting_a_colleagues_pending_change_finishes() {
+    let lab = start_with_pending_change(NodePoolUpdate::new().min_cpu(1)).await;
+    let options = ApplyOptions::new().approve_repave(true);
+    lab.driver.apply(&lab.document(), &options).await.unwrap();
+    lab.assert_up_to_date().await;
+}
+
+#[tokio::test]
+async fn describe_omits_an_override_that_has_a_credential() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["workers"][0]["kubeadm_override"] = "registry:\n  password: Plum-7\n".into();
+    lab.apply().await.unwrap();
+
+    let described = lab.driver.describe("shop").await.unwrap();
+    assert_eq!(described.workers[0].kubeadm_override, None);
+    assert_eq!(lab.driver.preview(&described).await.unwrap().changes, []);
+}

@@ -19,7 +19,7 @@ fn driver_with_palette_role(testbed: &testbed::Testbed, role: &str) -> lifecycle
 
 async fn start(is_strict: bool) -> ProfilesFixture {
     let mut lab =
-        ProfilesFixture::start_with(testbed_builder().machines(60).strict(is_strict)).await;
+        ProfilesFixture::start_with(testbed_builder().machines(120).strict(is_strict)).await;
     for pool in ["/control_plane", "/workers/0"] {
         lab.fields.pointer_mut(pool).unwrap()["machines"]["availability_zones"] =
             json!(["default"]);
@@ -85,7 +85,8 @@ async fn check_warns_of_each_limit_and_palettes_validation_decides() {
             lab.fields.pointer_mut(pointer).unwrap()[key] = value.clone();
             let checked = lab.driver.check(&lab.document()).await;
             assert_contains(&checked, &["Palette may reject", expected]);
-            assert_eq!(checked.ok, !is_strict, "{checked}");
+            assert!(checked.ok || is_strict, "{checked}");
+            assert_eq!(lab.apply().await.is_err(), is_strict, "{checked}");
         }
     }
 }

@@ -16,6 +16,7 @@ use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::field_edits::{
     cluster_schema_fields, full_document, parse_cluster, with_changed_field,
 };
+use crate::support::palette_fixture::repave_for_overrides;
 use crate::support::pools_fixture::{HOUR, PoolsFixture};
 use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::shared_set_up::start_after;
@@ -177,6 +178,7 @@ async fn palette_plans_and_runs_agree() {
     let before = full_document();
     let start = async || {
         let testbed = start_after(testbed_builder().machines(120), (), async |testbed| {
+            repave_for_overrides(testbed);
             publish_example_profiles(testbed).await;
             palette_driver(testbed)
                 .apply(&parse_cluster(&before), &ApplyOptions::new())

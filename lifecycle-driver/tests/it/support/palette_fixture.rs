@@ -37,6 +37,13 @@ pub(crate) async fn start_palette_with_cluster(document: &ClusterDocument) -> Pa
     )
 }
 
+/// Makes the simulator replace nodes for a pool's overrides, as Palette's documentation says and plans assume.
+pub(crate) fn repave_for_overrides(testbed: &Testbed) {
+    let mut rules = testbed.palette().rules();
+    rules.repaves_for_overrides = true;
+    testbed.palette().set_rules(rules);
+}
+
 fn with_fast_clock(builder: TestbedBuilder) -> TestbedBuilder {
     builder.speed(1500.0).seed(5)
 }

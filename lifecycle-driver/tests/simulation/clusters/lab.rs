@@ -62,7 +62,9 @@ impl Lab {
         timings.deploy = Duration::from_secs(150);
         timings.release = Duration::from_secs(if start.instant_release { 0 } else { 30 });
         let testbed = start_servers(seed, timings, crate::network::START_TIME).await;
-        let rules = Value::from_iter(start.rules.iter().map(|it| (&it.field, it.to.clone())));
+        let mut rules = Value::from_iter(start.rules.iter().map(|it| (&it.field, it.to.clone())));
+        // Plans follow Palette's documentation here, which the simulator's default does not.
+        rules["repaves_for_overrides"] = true.into();
         testbed
             .palette()
             .set_rules(serde_json::from_value(rules).unwrap());

@@ -276,7 +276,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "omits_repave_status",
         "search_lags",
         "every_repave_needs_approval",
-        "repaves_for_overrides",
+        "limits_cluster_names",
         "autoscaled_size_stays",
         "summaries_name_one_profile",
         "names_pending_nodes",

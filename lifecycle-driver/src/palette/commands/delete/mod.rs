@@ -37,11 +37,12 @@ use crate::palette::plan::awaited::CHECK_PALETTE;
 use crate::palette::plan::effects::{deletion_effect, to_affected_resource};
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
+use crate::plan::operation_plan::OperationPlan;
 use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::status::planning_input::EngineInput;
 use crate::status::{ObservedMachine, Status};
-use crate::{Operation, Resource, ResourceKind, SavedPlan};
+use crate::{Operation, Resource, ResourceKind};
 
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {
@@ -127,7 +128,7 @@ async fn plan_deletion<'a>(
         _ => Role::Other,
     };
 
-    let base = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
+    let base = OperationPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
     let mut proposal = Proposal::for_deletion(deletion_effect(base, status));
     match admit_deletion(context, name, mode.clone(), role, stored.as_ref(), status) {
         Ok(admitted) => mode = admitted,

@@ -210,15 +210,18 @@ pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> 
         .then(|| Problem::new(Code::Unsupported, "", message).hint(hint))
 }
 
-/// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile.
+/// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile, and `recorded_pools`
+/// is the repave's scope if a record has it.
 pub(crate) fn adjust_for_pending_repave(
     changes: &mut ChangeSet,
     cluster: &str,
     reasons: &[RepaveReason],
     desired: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
+    recorded_pools: Option<BTreeSet<String>>,
 ) {
     let (replaces, version) = pending_repave_nodes(reasons);
+    let replaces = recorded_pools.map_or(replaces, ReplacedNodes::Pools);
     changes.approved_version = version;
     changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
 

@@ -392,7 +392,9 @@ pub(crate) fn pending_repave_warning(
     repave: &PendingRepave,
 ) -> Problem {
     let packs = reasons.iter().filter_map(|reason| {
-        let pack = reason.pack.as_ref()?;
+        let Some(pack) = &reason.pack else {
+            return Some(reason.message.clone()).filter(|message| !message.is_empty());
+        };
         Some(match (&pack.current, &pack.target) {
             (Some(old), Some(new)) if old.has_version_of(new) => format!("{} values", old.name),
             (Some(old), Some(new)) => format!(
@@ -418,5 +420,10 @@ pub(crate) fn pending_repave_warning(
         )
         .hint("review the pending changes, because approving this update approves them too")
     };
-    problem.with_evidence("pending", packs.collect::<Vec<_>>().join(", "))
+    let problem = problem.with_evidence("pending", packs.collect::<Vec<_>>().join(", "));
+    if *repave == PendingRepave::AwaitsApproval(ReplacedNodes::All) {
+        let scope = "unknown, so the plan lists all nodes; Palette may replace fewer";
+        return problem.with_evidence("scope", scope);
+    }
+    problem
 }

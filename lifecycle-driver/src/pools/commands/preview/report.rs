@@ -19,6 +19,7 @@ use crate::gate::masks::find_masks;
 use crate::gate::{Assessment, Cause, Effect};
 use crate::inventory::usage::Usage;
 use crate::plan::format_count;
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::PlannedSettings;
 use crate::plan::steps::{describe_actions, timed_steps};
 use crate::plan::text::format_names;
@@ -47,7 +48,7 @@ use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::remaining::{WorkKind, of_kind};
-use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
+use crate::{Problem, Purpose as PlanPurpose};
 
 /// Everything that a plan was made from.
 pub(crate) struct PreviewReport<'a> {
@@ -168,13 +169,13 @@ impl PreviewReport<'_> {
     fn to_effect(&self, plan: &Plan, released: &BTreeSet<&str>) -> Effect {
         let file = self.file;
         let fingerprint = self.desired.fingerprint.clone();
-        let base = SavedPlan::new(
+        let mut base = OperationPlan::new(
             PlanPurpose::Apply,
             &file.name,
             self.ctx.endpoints(),
             fingerprint,
-        )
-        .with_document_sizes(&file.document_sizes);
+        );
+        base.document.bind_sizes(&file.document_sizes);
 
         let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
         let cause = if actions.any(|action| matches!(action.verb, Verb::Allocate { .. })) {
@@ -395,7 +396,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
 }
 
 /// Returns the image of each pool that allocates machines, by the name that MAAS resolved it to.
-fn deployed_images(file: &PoolsFile, agreement: &SavedPlan) -> PlannedSettings {
+fn deployed_images(file: &PoolsFile, agreement: &OperationPlan) -> PlannedSettings {
     let mut settings = PlannedSettings::default();
     let pools = file.document.pools.iter();
     for pool in pools.filter(|pool| agreement.taken.contains_key(&pool.name)) {

@@ -102,7 +102,7 @@ impl PoolsPreview {
         let settings = self
             .agreement
             .as_ref()
-            .and_then(SavedPlan::planned_settings);
+            .and_then(|saved| saved.decode().settings);
         !self.steps.is_empty()
             || settings.is_some_and(|settings| settings.describe_changes().next().is_some())
     }
@@ -119,7 +119,7 @@ impl PoolsPreview {
                 .extend(self.got_by.iter().map(|note| format!("{note}.")));
         }
         if let Some(saved) = &self.agreement {
-            view.add_settings(saved);
+            view.add_settings(&saved.decode());
         }
 
         if !self.has_work() {

@@ -21,7 +21,7 @@ use self::preflight::plan_restarts_or_tests;
 use self::run::ServiceRun;
 use super::repair::resume_hint;
 use crate::WatchOptions;
-use crate::plan::saved_plan::plan_changed_error;
+use crate::plan::operation_plan::plan_changed_error;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::read_snapshot_with_nodes;

@@ -14,6 +14,7 @@ use super::options::{ServiceOptions, ServicePreview};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
 use super::test_scripts::{has_passed_tests_recently, script_timeout_s, test_script_blockers};
 use crate::gate::{Cause, Effect, Proposal};
+use crate::plan::operation_plan::OperationPlan;
 use crate::plan::{format_count, join_names_truncated};
 use crate::pools::commands::preview::drain_warnings::{
     drain_permission_warnings, find_blocking_budgets, unmanaged_pods_warning,
@@ -39,7 +40,7 @@ use crate::pools::store::protection::obstacles::list_vm_hosts;
 use crate::pools::store::service_annotation::{
     JobSpec, Phase, mask_parameters, parameters_in_plans, secret_parameters,
 };
-use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
+use crate::{Problem, Purpose as PlanPurpose};
 
 const MAX_LISTED_NAMES: usize = 5;
 /// Estimated maximum time for a machine to drain, restart and become ready.
@@ -423,7 +424,7 @@ impl ServicePlanner<'_> {
             ..options.clone()
         };
         let digest = fingerprint(&masked);
-        let agreement = SavedPlan::new(
+        let agreement = OperationPlan::new(
             PlanPurpose::Service,
             &snapshot.name,
             ctx.endpoints(),

@@ -15,6 +15,7 @@ use super::saved_plans::Target;
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::guarantees::{ClusterChange, releases_in_region};
+use crate::support::palette_fixture::repave_for_overrides;
 use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::request_history::count_writes;
 use crate::support::shared_set_up::start_after;
@@ -40,6 +41,7 @@ impl EditFixture {
             versions.push(parse_cluster(&document));
         }
         let testbed = start_after(testbed_builder(), before, async |testbed| {
+            repave_for_overrides(testbed);
             publish_example_profiles(testbed).await;
             let driver = palette_driver(testbed);
             let approved = ApplyOptions::new().approve_repave(true);
