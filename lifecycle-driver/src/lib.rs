@@ -82,14 +82,14 @@ pub use plan::endpoints::Endpoints;
 #[doc(hidden)]
 pub use plan::line::{Line, LineKind};
 pub use plan::loss_limit::TOO_MANY_LOST;
-pub use plan::operation_plan::PLAN_CHANGED;
+pub use plan::operation_plan::{AffectedResource, PLAN_CHANGED, Purpose};
 pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
 #[doc(hidden)]
 pub use plan::render::PlanView;
-pub use plan::saved_plan::{AffectedResource, Purpose, SavedPlan};
+pub use plan::saved_plan::SavedPlan;
 #[doc(hidden)]
 pub use plan::steps::timed_steps;
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::plan::digest::{DigestKey, DocumentDigest};
-use crate::plan::operation_plan::OperationPlan;
-use crate::plan::saved_plan::AffectedResource;
+use crate::plan::operation_plan::{AffectedResource, OperationPlan};
 use crate::plan::settings::PlannedSettings;
 use crate::status::{ObservedMachine, count};
 use crate::{ObservedNode, ResourceKind};

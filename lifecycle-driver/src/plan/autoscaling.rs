@@ -1,7 +1,6 @@
 //! A plan that replaces a whole autoscaled pool also covers the nodes that the autoscaler adds later.
 
-use super::operation_plan::OperationPlan;
-use super::saved_plan::AffectedResource;
+use super::operation_plan::{AffectedResource, OperationPlan};
 use crate::status::count;
 
 impl OperationPlan {

@@ -4,19 +4,75 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Plan, Verb};
+use call_definitions::data;
+use lifecycle_core::{Millis, Plan, Verb};
 use sdk_transport::Error;
 use serde_json::json;
 
 use super::digest::DocumentDigest;
 use super::endpoints::Endpoints;
-use super::saved_plan::{AffectedResource, Purpose, VERSION};
 use super::settings::{PlannedSettings, repeated_replacement_path};
 use super::{format_count, join_names_truncated};
 use crate::ResourceKind;
 
 /// The error code for an operation that would exceed its saved plan.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
+
+/// The operation that a saved plan is for.
+#[data(Copy, Eq)]
+#[non_exhaustive]
+pub enum Purpose {
+    /// Applying a document.
+    Apply,
+    /// Deleting a cluster, a gateway or machine pools.
+    Delete,
+    /// Restarting or testing machines.
+    Service,
+}
+
+/// A resource in use that an operation may release, redeploy or delete.
+#[data(exhaustive, Eq, PartialOrd, Ord)]
+pub struct AffectedResource {
+    /// The kind of resource.
+    pub kind: ResourceKind,
+    /// The name of the resource.
+    pub name: String,
+    /// The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes.
+    pub uid: String,
+    /// The pool of a machine.
+    pub pool: Option<String>,
+    /// When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
+    /// because the system ID stays the same.
+    pub taken_ms: Option<Millis>,
+    /// The MAAS ID of the current installation on a machine in a machine pool.
+    pub installation: Option<i64>,
+}
+
+impl AffectedResource {
+    pub(crate) fn new(kind: ResourceKind, name: &str, uid: &str) -> Self {
+        Self {
+            kind,
+            name: name.to_owned(),
+            uid: uid.to_owned(),
+            pool: None,
+            taken_ms: None,
+            installation: None,
+        }
+    }
+
+    /// Returns whether `now` is still the same allocation and installation of this resource.
+    pub(crate) fn is_same_resource(&self, now: &Self) -> bool {
+        (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
+            && (self.installation.is_none() || self.installation == now.installation)
+    }
+
+    pub(crate) fn describe_removal(&self) -> String {
+        match &self.pool {
+            Some(pool) => format!("take {} out of pool \"{pool}\"", self.name),
+            None => format!("remove {} \"{}\"", self.kind, self.name),
+        }
+    }
+}
 
 /// The working form of a [`SavedPlan`](crate::SavedPlan), which documents the fields that both have.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +105,10 @@ pub(crate) struct OperationPlan {
 /// Why no operation may run under a stored plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Defect {
-    OtherVersion(u32),
+    OtherVersion {
+        found: u32,
+        supported: u32,
+    },
     /// The checksum does not match.
     Modified,
 }
@@ -199,9 +258,9 @@ impl OperationPlan {
         };
 
         match self.defect {
-            Some(Defect::OtherVersion(version)) => {
+            Some(Defect::OtherVersion { found, supported }) => {
                 let versions = format!(
-                    "has format version {version}, but this release reads version {VERSION}"
+                    "has format version {found}, but this release reads version {supported}"
                 );
                 return Err(
                     reject(&versions).with_hint("apply it with the release that created it")

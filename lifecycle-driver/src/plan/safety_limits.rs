@@ -10,8 +10,9 @@ use lifecycle_core::Pct;
 use sdk_transport::Error;
 
 use super::loss_limit::{LossLimit, PoolSize, SetShare};
-use super::operation_plan::{OperationPlan, describe_excess_removals, plan_changed_error};
-use super::saved_plan::AffectedResource;
+use super::operation_plan::{
+    AffectedResource, OperationPlan, describe_excess_removals, plan_changed_error,
+};
 use super::settings::PlannedSettings;
 
 impl PoolSize {

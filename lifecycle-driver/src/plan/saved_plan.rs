@@ -6,16 +6,14 @@
 use std::collections::BTreeMap;
 
 use call_definitions::data;
-use lifecycle_core::Millis;
 use lifecycle_core::spec::fingerprint;
 
 use super::digest::DocumentDigest;
 use super::endpoints::Endpoints;
-use super::operation_plan::{Defect, OperationPlan};
+use super::operation_plan::{AffectedResource, Defect, OperationPlan, Purpose};
 use super::settings::PlannedSettings;
-use crate::ResourceKind;
 
-pub(super) const VERSION: u32 = 1;
+const VERSION: u32 = 1;
 /// Precedes the digest of a document in a plan that has a key.
 const KEYED_PREFIX: &str = "keyed:";
 /// Separates the fingerprint of a pools document from that of its sizes.
@@ -26,62 +24,6 @@ const PREFERRED_MACHINES: &str = "preferred_machines/";
 const MAX_REPLACED: (&str, &str) = ("pools/", "/max_replaced");
 /// The path of the checks that hidden machines have prevented.
 const UNCHECKED: &str = "unchecked";
-
-/// The operation that a saved plan is for.
-#[data(Copy, Eq)]
-#[non_exhaustive]
-pub enum Purpose {
-    /// Applying a document.
-    Apply,
-    /// Deleting a cluster, a gateway or machine pools.
-    Delete,
-    /// Restarting or testing machines.
-    Service,
-}
-
-/// A resource in use that an operation may release, redeploy or delete.
-#[data(exhaustive, Eq, PartialOrd, Ord)]
-pub struct AffectedResource {
-    /// The kind of resource.
-    pub kind: ResourceKind,
-    /// The name of the resource.
-    pub name: String,
-    /// The MAAS system ID of a machine in a machine pool. Otherwise the UID in Palette or Kubernetes.
-    pub uid: String,
-    /// The pool of a machine.
-    pub pool: Option<String>,
-    /// When a machine in a machine pool was allocated, in milliseconds since the epoch. This tells allocations apart,
-    /// because the system ID stays the same.
-    pub taken_ms: Option<Millis>,
-    /// The MAAS ID of the current installation on a machine in a machine pool.
-    pub installation: Option<i64>,
-}
-
-impl AffectedResource {
-    pub(crate) fn new(kind: ResourceKind, name: &str, uid: &str) -> Self {
-        Self {
-            kind,
-            name: name.to_owned(),
-            uid: uid.to_owned(),
-            pool: None,
-            taken_ms: None,
-            installation: None,
-        }
-    }
-
-    /// Returns whether `now` is still the same allocation and installation of this resource.
-    pub(crate) fn is_same_resource(&self, now: &Self) -> bool {
-        (self.kind, &self.uid, self.taken_ms) == (now.kind, &now.uid, now.taken_ms)
-            && (self.installation.is_none() || self.installation == now.installation)
-    }
-
-    pub(crate) fn describe_removal(&self) -> String {
-        match &self.pool {
-            Some(pool) => format!("take {} out of pool \"{pool}\"", self.name),
-            None => format!("remove {} \"{}\"", self.kind, self.name),
-        }
-    }
-}
 
 /// A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
 /// A preview produces it, and `plan` restricts an operation to it.
@@ -158,7 +100,10 @@ impl SavedPlan {
         let defect = if self.version == VERSION {
             (self.id != self.checksum()).then_some(Defect::Modified)
         } else {
-            Some(Defect::OtherVersion(self.version))
+            Some(Defect::OtherVersion {
+                found: self.version,
+                supported: VERSION,
+            })
         };
         let place = Endpoints {
             approved_settings: None,
@@ -322,6 +267,12 @@ mod tests {
         assert_eq!(saved.decode().defect, Some(Defect::Modified));
 
         saved.version = 2;
-        assert_eq!(saved.decode().defect, Some(Defect::OtherVersion(2)));
+        assert_eq!(
+            saved.decode().defect,
+            Some(Defect::OtherVersion {
+                found: 2,
+                supported: 1
+            })
+        );
     }
 }

@@ -74,6 +74,14 @@ pub(crate) async fn export_document(
     remove_overrides(&mut document, "has a credential", |text| {
         !pack_values::split_credentials(text).1.is_empty()
     });
+    let overridden = document.workers.iter();
+    let overridden = overridden.filter(|pool| pool.kubeadm_override.is_some());
+    warnings.extend(overridden.map(|pool| {
+        format!(
+            "the document includes `{KUBEADM_OVERRIDE}` of pool \"{}\"; check its commands and files for credentials",
+            pool.name
+        )
+    }));
     for warning in [warnings, omitted_settings(&stored, context.clock.now())].concat() {
         warn(&warning);
     }

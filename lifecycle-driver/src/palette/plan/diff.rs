@@ -107,7 +107,10 @@ impl ClusterDiff {
     }
 
     pub(crate) fn is_replacement_approved(&self, replacement: &ReplacementTargets) -> bool {
-        replacement.is_approved_by(self.stored.approved.as_deref())
+        // A repave that appears after the approved change has ended is another client's.
+        let is_later_repave =
+            self.status.repave_pending && self.stored.rollout.has_outlived(&self.status.nodes);
+        !is_later_repave && replacement.is_approved_by(self.stored.approved.as_deref())
     }
 }
 

@@ -323,7 +323,9 @@ fn diff_cluster(
     let profile = profiles.cluster_profile().filter(|_| may_change_profile);
     // The record, or else this run, knows which pools a repave without a pack is for.
     let own_pools = Some(own_pools).filter(|pools| !pools.is_empty());
-    let recorded_pools = stored.rollout.targets_outside_profile().or(own_pools);
+    let recorded_pools = stored.rollout.targets_outside_profile();
+    let recorded_pools = recorded_pools.filter(|_| !stored.rollout.has_outlived(&status.nodes));
+    let recorded_pools = recorded_pools.or(own_pools);
     let recorded_pools = recorded_pools.filter(|_| reasons.iter().all(|it| it.pack.is_none()));
     let is_recorded_repave = recorded_pools.is_some();
     if status.repave_pending && cause == RepaveCause::ThisRun {

@@ -109,6 +109,12 @@ impl RolloutRecord {
         self.changed_ms.is_some()
     }
 
+    /// Returns whether all recorded nodes are gone. An interrupted run leaves such a record, and its approval, behind.
+    pub(crate) fn has_outlived(&self, nodes: &[crate::ObservedNode]) -> bool {
+        let recorded: BTreeSet<&String> = self.pools.values().flat_map(PoolRecord::uids).collect();
+        !recorded.is_empty() && nodes.iter().all(|node| !recorded.contains(&node.uid))
+    }
+
     /// Returns the pools that the latest change covers, if it replaces nodes for another reason than the profile.
     pub(crate) fn targets_outside_profile(&self) -> Option<BTreeSet<String>> {
         let targets = self.pools.iter().filter(|(_, pool)| {

@@ -8,10 +8,9 @@ use sdk_transport::Error;
 
 use crate::ResourceKind;
 use crate::gate::{Cause, Effect, Progress, Proposal, Target};
-use crate::plan::operation_plan::OperationPlan;
 use crate::plan::operation_plan::plan_changed_error;
+use crate::plan::operation_plan::{AffectedResource, OperationPlan};
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::AffectedResource;
 use crate::plan::text::outcome_so_far;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;

@@ -1,5 +1,7 @@
 //! A pool's overrides and `pause_agent_upgrades`, whose values Palette keeps if a document omits them.
 
+use std::time::Duration;
+
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Node;
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, PLAN_CHANGED};
@@ -215,4 +217,24 @@ async fn describe_omits_an_override_that_has_a_credential() {
     let described = lab.driver.describe("shop").await.unwrap();
     assert_eq!(described.workers[0].kubeadm_override, None);
     assert_eq!(lab.driver.preview(&described).await.unwrap().changes, []);
+}
+
+#[tokio::test]
+async fn approval_of_a_finished_change_does_not_cover_a_colleagues_later_repave() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.set_rules(json!({"repaves_for_overrides": true, "every_repave_needs_approval": true}));
+    lab.apply().await.unwrap();
+    lab.fields["workers"][0]["kubeadm_override"] = KUBEADM.into();
+    let hurried = lab.driver.clone().timeout(Duration::from_secs(600));
+    let approved = ApplyOptions::new().approve_repave(true);
+    hurried.apply(&lab.document(), &approved).await.unwrap_err();
+    lab.testbed
+        .clock()
+        .advance(Duration::from_secs(86_400))
+        .await;
+
+    let change = NodePoolUpdate::new().health_check_configuration(HEALTH_CHECK);
+    let cluster = lab.palette.cluster("shop");
+    cluster.update_node_pool("workers", &change).await.unwrap();
+    assert_eq!(lab.apply().await.unwrap_err().code(), APPROVAL_NEEDED);
 }
