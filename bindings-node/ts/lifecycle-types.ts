@@ -3739,8 +3739,6 @@ export interface UpdatePreview {
   plan: Plan;
   /** Risks, and document fields that have no effect on a running cluster or cannot be compared. */
   warnings?: Problem[];
-  /** Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one. Not enumerable. */
-  toMarkdown(): string;
   /** Formats the value as text. */
   toString(): string;
 }

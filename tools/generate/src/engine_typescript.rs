@@ -88,7 +88,8 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         } else {
             ""
         };
-        let markdown = if is_preview(name) {
+        // Programs of release 0.1.0 build an `UpdatePreview`, so it cannot gain a required member.
+        let markdown = if is_preview(name) && name != "UpdatePreview" {
             MARKDOWN_METHOD
         } else {
             ""
