@@ -488,7 +488,7 @@ fn record_pending_repave(profiles: &ObservedProfiles, changes: &mut ChangeSet) {
     }
 }
 
-/// A repave that is not for a pack also installs the overrides that the document omits, whoever has changed them.
+/// A repave that is not for a pack also installs the overrides that the document omits, including other users' edits.
 fn record_kept_overrides(
     document: &ClusterDocument,
     stored: &StoredCluster,
