@@ -2,22 +2,34 @@
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod addresses;
+mod admission;
+mod cluster_api_model;
 mod contract;
 mod corner_cases;
 mod display_names;
+mod expect;
+mod explanations;
 mod maintenance;
+mod node_facts;
+mod observations;
 mod order;
 mod pace;
+mod placement;
 mod planned_machines;
+mod progress;
 mod random_fleets;
 mod random_worlds;
 mod remediation;
 mod reservations;
 mod returning;
 mod sharing;
+mod spare_machine;
 mod suspended_rollouts;
+mod timers;
 mod told_by_host;
 mod unusable_machines;
+mod windows;
+mod worker_drains;
 
 use crate::common::trace::TraceStep;
 use crate::common::{self, add_running_cluster, pool_mut, world_with_spares};

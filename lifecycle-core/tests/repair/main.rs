@@ -7,7 +7,7 @@
 mod arbitrary_input;
 mod controller;
 mod disruption_rule;
-mod fencing;
+mod examples;
 mod history;
 mod invariants;
 mod liveness;

@@ -91,3 +91,18 @@ fn scale_down_keeps_to_the_node_that_is_being_drained() {
         assert!(staying.iter().all(|id| id != draining), "{staying:?}");
     }
 }
+
+#[test]
+fn skipped_member_that_must_leave_gets_no_replacement_yet() {
+    let mut world = pool_of_size(3);
+    assert_eq!(
+        reserve(world.clone(), &MEMBERS[..2]).1,
+        ["c-w-1", "c-w-2", "f1"]
+    );
+
+    machine_mut(&mut world, "c-w-3").locked = true;
+    assert_eq!(reserve(world.clone(), &MEMBERS[..2]).1, MEMBERS[..2]);
+
+    pool_mut(&mut world, "c", "w").size = 4;
+    assert_eq!(reserve(world, &MEMBERS).1.len(), 4);
+}

@@ -1,60 +1,29 @@
-//! Examples of the fencing rules. The search shows that no node is fenced wrongly; these show that the right one is.
+//! When a node is fenced, and when its taint is removed.
 
 use lifecycle_core::repair::{
-    Action, ActionReport, Attempt, Blocker, Fence, Machine, MachineDecision, Outcome, Phase, Pool,
-    Step, Trigger, decide,
+    Action, ActionReport, Blocker, Fence, MachineDecision, Outcome, Phase, Pool, Step, Trigger,
+    decide,
 };
 use lifecycle_core::spec::Repair;
 use lifecycle_core::{Millis, Power};
 
-use crate::{DAY_MS, MINUTE_MS};
+use super::{Case, MINUTE_MS, NOW_MS};
 
-const NOW_MS: Millis = DAY_MS;
 const POLL_MS: Millis = 10_000;
 
 type Edit = fn(&mut Pool);
 
-/// Returns ten machines. A power cycle has powered the first off this long ago, and its node has no taint yet.
-fn pool_with_dead_node(off_for_ms: Millis) -> Pool {
-    let healthy = |index| Machine {
-        system_id: format!("m{index}"),
-        power: Power::On,
-        has_readiness_check: true,
-        is_node_ready: true,
-        is_schedulable: true,
-        fence: Fence::Absent,
-        ..Machine::default()
-    };
-    let mut pool = Pool {
-        now_ms: NOW_MS,
-        observed_ms: NOW_MS,
-        controller: "first".to_owned(),
-        machines: (0..10).map(healthy).collect(),
-        ..Pool::default()
-    };
-    pool.policy.size = 10;
-    pool.policy.max_parallel = 1;
-    pool.policy.repair.insert(Repair::default()).fence = true;
-
-    let started_ms = NOW_MS - 20 * MINUTE_MS;
-    let mut attempt = Attempt::new(Step::PowerCycle, Trigger::Policy, "first", started_ms);
-    attempt.phase = Phase::Fencing;
-    attempt.phase_ms = NOW_MS - off_for_ms;
-    attempt.renewed_ms = NOW_MS;
-
-    let dead = &mut pool.machines[0];
-    dead.health_failure = Some("NotReady".to_owned());
-    dead.is_node_ready = false;
-    dead.is_schedulable = false;
-    dead.power = Power::Off;
-    dead.is_confirmed_off = true;
-    dead.incident.since_ms = Some(started_ms - 10 * MINUTE_MS);
-    dead.incident.attempt = Some(attempt);
-    pool
+/// A power cycle has powered the machine off this long ago, and its node has no taint yet.
+fn dead_node(off_for_ms: Millis) -> Case {
+    Case::repairing(Step::PowerCycle, Phase::Fencing, off_for_ms)
+        .with_fencing()
+        .drained()
+        .off()
+        .machine(|machine| machine.is_confirmed_off = true)
 }
 
 fn decide_after(off_for_ms: Millis, edit: impl FnOnce(&mut Pool)) -> MachineDecision {
-    let mut pool = pool_with_dead_node(off_for_ms);
+    let mut pool = dead_node(off_for_ms).0;
     edit(&mut pool);
     decide(&pool).machines.remove(0)
 }
@@ -200,5 +169,60 @@ fn only_the_repairs_own_taint_is_removed_from_a_running_node() {
             pool.machines[0].is_node_ready = is_ready;
         });
         assert_eq!(decision.removes_fence, is_removed, "{fence:?}, {is_ready}");
+    }
+}
+
+#[test]
+fn one_shot_run_removes_a_taint_before_it_ends() {
+    let fence = Fence::Own {
+        since_ms: NOW_MS,
+        has_rebooted: true,
+    };
+    assert!(
+        Case::healthy()
+            .machine(|machine| machine.fence = fence)
+            .decide()
+            .is_pending
+    );
+}
+
+#[test]
+fn node_that_was_healthy_until_its_requested_restart_is_not_fenced() {
+    for (trigger, failed_after_ms, action) in [
+        (Trigger::User, 1, Action::PowerOn),
+        (Trigger::User, 0, Action::Fence),
+        (Trigger::User, -1, Action::Fence),
+        (Trigger::Policy, 1, Action::Fence),
+    ] {
+        let case = dead_node(0)
+            .shut_down_by(trigger, |_| {})
+            .machine(|machine| {
+                let incident = &mut machine.incident;
+                incident.since_ms = incident
+                    .shutdown
+                    .as_ref()
+                    .map(|shutdown| shutdown.at_ms + failed_after_ms);
+            });
+        assert_eq!(
+            case.action(),
+            Some(action),
+            "{trigger:?}, {failed_after_ms}"
+        );
+    }
+}
+
+#[test]
+fn recorded_failure_is_cleared_once_no_fence_is_missing() {
+    let tainted = dead_node(0).pool(|pool| taint(pool, 0));
+    for (case, is_kept) in [
+        (Case::unhealthy().with_fencing(), true),
+        (Case::unhealthy().without_policy(), true),
+        (Case::unhealthy(), false),
+        (Case::healthy().without_policy(), false),
+        (tainted, false),
+    ] {
+        let case =
+            case.machine(|machine| machine.incident.fence.failure = Some("refused".to_owned()));
+        assert_eq!(case.decide().incident.fence.failure.is_some(), is_kept);
     }
 }
