@@ -212,7 +212,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
                     node.member = etcd.member_of(node.id);
                 }
                 if self.is_palette() {
-                    palette::derive_palette_node_phase(index, self.obs, pool, target, node);
+                    palette::derive_palette_node_phase(self.obs, pool, target, node);
                 } else {
                     derive_phase_and_health(index, &context, node);
                     set_revision_flags(node, pool, target);

@@ -15,9 +15,7 @@ pub(crate) fn sort_deterministically<T: Serialize>(
     }
     list.stable_sort_by(|a, b| by(a, b));
     for run in list.chunk_by_mut(|a, b| by(a, b).is_eq()) {
-        if run.len() > 1 {
-            run.sort_by_cached_key(|x| serde_json::to_string(x).unwrap_or_default());
-        }
+        run.sort_by_cached_key(|x| serde_json::to_string(x).unwrap_or_default());
     }
 }
 

@@ -288,12 +288,10 @@ fn sorted_unique_specs<'a>(
         (&a.id, a.requested_ms, a_pcg).cmp(&(&b.id, b.requested_ms, b_pcg))
     });
     for run in specs.chunk_by_mut(|a, b| a.0.id == b.0.id) {
-        if run.len() > 1 {
-            run.sort_by_cached_key(|(cluster, is_pcg)| {
-                let json = serde_json::to_string(cluster).unwrap_or_default();
-                (cluster.requested_ms, *is_pcg, json)
-            });
-        }
+        run.sort_by_cached_key(|(cluster, is_pcg)| {
+            let json = serde_json::to_string(cluster).unwrap_or_default();
+            (cluster.requested_ms, *is_pcg, json)
+        });
     }
     specs.dedup_by(|b, a| {
         a.0.id == b.0.id && report_duplicate("cluster", b.0.id.clone(), diagnostics)

@@ -3,11 +3,10 @@
 use crate::{ClusterObs, PcgObs, PoolSpec, State};
 
 use crate::fleet::pool::TargetRevision;
-use crate::fleet::{Cluster, NodeView, Phase, WorldIndex};
+use crate::fleet::{Cluster, NodeView, Phase};
 
 /// Derives a node's phase from Palette's data, which has no machine and may have no revision.
 pub(crate) fn derive_palette_node_phase(
-    index: &WorldIndex<'_>,
     obs: &ClusterObs,
     pool: &PoolSpec,
     target: Option<TargetRevision<'_>>,
@@ -35,9 +34,6 @@ pub(crate) fn derive_palette_node_phase(
     view.up_to_date = !view.outdated;
 
     view.avail = view.phase == Phase::Active && !view.is_taken_out_of_service();
-    if !ready {
-        view.suspect_ms = Some(node.ready_since_ms.unwrap_or(index.now));
-    }
 }
 
 /// Converts Palette's cluster state. For an error or unknown state, derives the state from the record's timestamps.

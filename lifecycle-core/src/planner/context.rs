@@ -111,7 +111,6 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         let cluster = self.cluster;
         Demand {
             class,
-            started: cluster.has_started_provisioning(),
             priority: cluster.spec.priority,
             requested_ms: cluster.spec.requested_ms,
             cluster_at: cluster.number,

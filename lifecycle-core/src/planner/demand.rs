@@ -35,7 +35,6 @@ pub(crate) mod class {
 #[derive(Clone, Debug)]
 pub(crate) struct Demand {
     pub(crate) class: u8,
-    pub(crate) started: bool,
     pub(crate) priority: u8,
     pub(crate) requested_ms: Millis,
     /// Index of the cluster in the fleet, which is sorted by ID.

@@ -148,10 +148,8 @@ impl RuleContext<'_, '_> {
             return Some(actions::detach_endpoint(self, node));
         }
 
-        let runs_etcd = self.pool.is_cp && self.cluster.etcd.is_stacked();
-        let member = match node.member {
-            Some(member) if runs_etcd => member,
-            _ => return actions::release_node(self, node),
+        let Some(member) = node.member else {
+            return actions::release_node(self, node);
         };
 
         let is_leader = member.leader && !member.learner;

@@ -199,7 +199,7 @@ fn break_deadlock(d: &MachineDeployment, new: &MachineSet, targets: &mut Targets
     if !at_rest || new.available != new.present {
         return;
     }
-    let stuck = |s: &MachineSet| s.available < s.present && s.wanted > 0;
+    let stuck = |s: &MachineSet| s.available < s.present;
     if let Some(target) = d
         .old
         .iter()

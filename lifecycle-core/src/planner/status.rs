@@ -146,10 +146,8 @@ fn cluster_status(
         add(ConditionCode::Degraded, facts! {});
     }
 
-    if conditions.len() > 1 {
-        conditions.sort_by_cached_key(|k| (k.code, canonical_json(&k.args).unwrap_or_default()));
-        conditions.dedup();
-    }
+    conditions.sort_by_cached_key(|k| (k.code, canonical_json(&k.args).unwrap_or_default()));
+    conditions.dedup();
 
     let context = StatusContext {
         fleet,

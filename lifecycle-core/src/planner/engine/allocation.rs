@@ -25,7 +25,7 @@ pub(crate) fn allocate_machines(
             .spec
             .id
             .as_str();
-        let first = (d.class, !d.started, d.priority, d.requested_ms);
+        let first = (d.class, d.priority, d.requested_ms);
         (first, d.cluster_at, pool)
     });
 

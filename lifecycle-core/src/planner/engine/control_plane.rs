@@ -319,11 +319,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
 
     for &member in &etcd.members {
         let name = member_node_name(member);
-        let is_there = |node: &NodeView<'_>| match node.phase {
-            Phase::Gone => false,
-            Phase::Discarded => !member.learner,
-            _ => true,
-        };
+        let is_there = |node: &NodeView<'_>| node.phase != Phase::Gone;
         let is_absent = !name
             .and_then(|n| at.pool.find_node(n))
             .is_some_and(is_there);
