@@ -108,7 +108,7 @@ impl Client {
                 return Ok(None);
             };
             let answer = http.execute(&call).await;
-            if resolver.is_named(self, &answer).await? {
+            if resolver.prepare_retry(self, &answer).await? {
                 continue;
             }
             let answer = match answer {
@@ -191,7 +191,7 @@ impl Client {
                 return Ok(List::default());
             };
             let answer = http.elements_with(&call, &read).await;
-            if resolver.is_named(self, &answer).await? {
+            if resolver.prepare_retry(self, &answer).await? {
                 continue;
             }
             return match answer {

@@ -84,7 +84,7 @@ impl Client {
         let mut resolver = NameResolver::new(self, definition, args).await?;
         loop {
             let response = self.send_once(definition, operation, resolver.take()).await;
-            if resolver.is_named(self, &response).await? {
+            if resolver.prepare_retry(self, &response).await? {
                 continue;
             }
 

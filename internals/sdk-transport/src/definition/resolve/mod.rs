@@ -3,9 +3,8 @@
 //! Text that does not have the form of an ID is looked up as a name before the request. It is sent as an ID only if no
 //! name matches, and never if the lookup fails.
 //!
-//! Text that has the form of an ID is sent as one. If the server finds nothing, the text is looked up as a name. A match
-//! is normally an error, because the ID of a deleted object may be the name of another. There are two exceptions, except
-//! in a deletion: a hostname such as `master`, and the [tag](super::Record::tag) of an object such as a VLAN.
+//! Text that has the form of an ID is sent as one. If the server finds nothing, `rules` decides whether the text is
+//! looked up as a name, and whether a match is used.
 
 mod cache;
 mod keys;
@@ -13,6 +12,7 @@ mod listing;
 mod lookup;
 mod names;
 mod resolver;
+mod rules;
 mod source;
 mod target;
 

@@ -9,7 +9,7 @@ use super::keys::{
 };
 use super::listing::{PagesToRead, Parent, list_objects, object_names, select_keys};
 use super::lookup::Unknown;
-use super::resolver::reject_name_like_id;
+use super::rules::reject_name_like_id;
 use super::source::{Source, find_keys_once};
 use crate::definition::{
     arguments::CallArgs,

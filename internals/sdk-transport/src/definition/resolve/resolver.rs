@@ -1,130 +1,19 @@
 //! Follows a call through its response, and looks IDs up as names if the server does not find them.
 
-use serde_json::Value;
-
-use super::keys::{class_of, handle_keys, is_sent_as_name, key_text, looks_like_id, may_be_tag};
+use super::keys::{class_of, handle_keys, key_text, looks_like_id};
 use super::listing::Parent;
 use super::lookup::{Unknown, find_keys};
 use super::names::{References, resolve_names};
+use super::rules::{
+    SentKey, is_deletion, is_invalid_choice, may_also_be_name, reject_name_like_id,
+};
 use super::source::Source;
 use crate::definition::{
     arguments::CallArgs,
     block::{Api, Definition},
     request::to_parameter_text,
-    schema::{Field, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
-
-fn is_deletion(definition: &Definition) -> bool {
-    definition.operation.as_ref().is_some_and(|operation| {
-        operation.method == "DELETE" || operation.op.is_some_and(|op| op.starts_with("delete"))
-    })
-}
-
-/// Returns the part of the call's path that follows a key. It is empty for the last key, and for a key in the body.
-fn path_after<'a>(definition: &'a Definition, field: &Field) -> &'a str {
-    let path = definition
-        .operation
-        .as_ref()
-        .map_or("", |operation| operation.path);
-    let path = path.split('?').next().unwrap_or(path);
-    let rest = [
-        format!("{{{}}}", field.name),
-        format!("{{+{}}}", field.name),
-    ]
-    .iter()
-    .find_map(|placeholder| Some(path.split_once(placeholder.as_str())?.1));
-    rest.unwrap_or_default().trim_matches('/')
-}
-
-/// Whether the call gets an object by one key, even if its path continues, as in `/oci/{uid}/ecr`.
-fn is_only_key_of_get(definition: &Definition) -> bool {
-    let has_one_key = definition
-        .operation
-        .as_ref()
-        .is_some_and(|operation| operation.path.matches('{').count() == 1);
-    definition.function == "get" && !definition.arguments.is_empty() && has_one_key
-}
-
-/// Returns whether a key that is sent unchanged is looked up as a name, if the server does not find it.
-fn may_also_be_name<A: Api>(
-    client: &A,
-    definition: &Definition,
-    field: &Field,
-    value: &Value,
-) -> bool {
-    let Some(text) = key_text(value) else {
-        return false;
-    };
-    // MAAS does not find every name that it lists, such as that of a logical volume or one with a slash.
-    if is_sent_as_name(field, &text) {
-        return true;
-    }
-    if !looks_like_id::<A>(field, &text) {
-        return false;
-    }
-    if is_usual_name::<A>(field, &text) {
-        return true;
-    }
-    if !matches!(field.kind.element_type(), Type::Text) {
-        return value.is_string() || client.numbers_may_be_names();
-    }
-
-    // Few names have the form of a UID. With any other key in the path, a not-found error is normally about that key.
-    let is_subject = definition.operation.as_ref().is_none_or(|operation| {
-        let path = operation.path.trim_end_matches('/');
-        !path.contains('{') || path.ends_with(&format!("{{{}}}", field.name))
-    });
-    let is_list = matches!(field.kind.required().0, Type::List(_));
-    !is_list && (is_deletion(definition) || is_subject || is_only_key_of_get(definition))
-}
-
-/// Returns whether a not-found error may mean that the server has not found this key.
-fn may_concern_key<A: Api>(
-    definition: &Definition,
-    field: &Field,
-    text: &str,
-    error: &Error,
-) -> bool {
-    let rest = path_after(definition, field);
-    if A::reads_like_name(text) {
-        // MAAS finds a disk and its machine in one query, and blames the disk for either.
-        return A::is_about_key(error) || is_invalid_choice(error) || rest.contains('{');
-    }
-
-    let is_blamed = |record: &RecordOf| error.message().contains(record().name);
-    rest.is_empty()
-        || is_only_key_of_get(definition)
-        || is_deletion(definition)
-        || is_sent_as_name(field, text)
-        || field.of.iter().any(is_blamed)
-}
-
-/// Returns whether users ordinarily identify an object by such text, although it has the form of an ID.
-fn is_usual_name<A: Api>(field: &Field, text: &str) -> bool {
-    A::reads_like_name(text) || may_be_tag(field, &text.into())
-}
-
-/// Rejects a name that looks like an ID. A repeated call could otherwise act on a different object.
-pub(super) fn reject_name_like_id<A: Api>(
-    definition: &Definition,
-    field: &Field,
-    name: &str,
-    key: &Value,
-) -> Result<(), Error> {
-    let key = to_parameter_text(key);
-    let is_deletion = is_deletion(definition);
-    let is_plain_name = is_sent_as_name(field, name);
-    if key == name || is_plain_name || is_usual_name::<A>(field, name) && !is_deletion {
-        return Ok(());
-    }
-
-    let message = format!("no object has the ID \"{name}\", but one has that name");
-    let verb = if is_deletion { "delete" } else { "use" };
-    Err(Error::invalid_input(message)
-        .with_operation(definition.name)
-        .with_hint(format!("to {verb} that object, pass its ID `{key}`")))
-}
 
 /// A call whose names are resolved, and whose IDs are looked up as names if the server does not find them.
 pub struct NameResolver {
@@ -177,12 +66,13 @@ impl NameResolver {
         self.args.take().unwrap_or_default()
     }
 
-    /// Looks IDs up as names after the server found nothing, and returns whether to send the call again.
+    /// Takes in the result of a request, and returns whether to send the call again with the arguments from
+    /// [`take`](Self::take). If the server found nothing, this sends requests that look IDs up as names.
     ///
     /// # Errors
     /// The same errors as [`resolve`](super::resolve), and [`InvalidInput`](ErrorKind::InvalidInput) if the call
     /// could affect the wrong object.
-    pub async fn is_named<A: Api, T>(
+    pub async fn prepare_retry<A: Api, T>(
         &mut self,
         client: &A,
         answer: &Result<T, Error>,
@@ -194,6 +84,16 @@ impl NameResolver {
             }
             Err(error) => Box::pin(self.look_up_ids(client, error)).await,
         }
+    }
+
+    /// The former name of [`prepare_retry`](Self::prepare_retry).
+    #[doc(hidden)]
+    pub async fn is_named<A: Api, T>(
+        &mut self,
+        client: &A,
+        answer: &Result<T, Error>,
+    ) -> Result<bool, Error> {
+        self.prepare_retry(client, answer).await
     }
 
     /// Makes the handle refer to the same object from now on, even after its deletion.
@@ -217,8 +117,10 @@ impl NameResolver {
         let class = self.class;
         let mut is_changed = false;
         for mut ids in unconfirmed {
+            let field = ids.field;
+            let classify = |text: &str| SentKey::classify::<A>(definition, field, text);
             ids.texts
-                .retain(|text| may_concern_key::<A>(definition, ids.field, text, error));
+                .retain(|text| classify(text).is_some_and(|key| key.may_have_caused::<A>(error)));
             let parent = Parent {
                 class,
                 keys: args.values(),
@@ -242,9 +144,8 @@ impl NameResolver {
             }
 
             let mut unknown = ids.replace::<A>(class, &mut args, &found);
-            unknown.retain(|missing| {
-                is_usual_name::<A>(missing.field, &missing.name) && !is_deletion(definition)
-            });
+            unknown
+                .retain(|missing| classify(&missing.name).is_some_and(|key| key.is_usual_name()));
             self.unknown.extend(unknown);
         }
 
@@ -286,9 +187,4 @@ impl NameResolver {
             None => unknown.add_similar_names_hint(client, error).await,
         }
     }
-}
-
-/// Returns whether the server rejected a form value because no object has that key.
-fn is_invalid_choice(error: &Error) -> bool {
-    error.status() == Some(400) && error.message().contains("not one of the available choices")
 }
