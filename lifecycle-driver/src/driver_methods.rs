@@ -1,7 +1,7 @@
 //! Methods that several drivers have, defined once so that they have the same names as in Python and Node.js.
 
-/// Defines the setters of a driver that has `context.watch`.
-macro_rules! polling_setters {
+/// Defines the setters of a driver that has `context.watch` and `context.limits`.
+macro_rules! run_setters {
     () => {
         /// Sets the time between two polls. Default: 20 seconds, and 50 seconds in a long wait for a cluster or gateway.
         #[must_use]
@@ -16,9 +16,17 @@ macro_rules! polling_setters {
             self.context.watch = self.context.watch.timeout(timeout);
             self
         }
+
+        /// Makes an operation fail after three successive failed attempts to add a node. Otherwise it warns, and keeps
+        /// waiting. For a set of documents, this also sets [`SetOptions::fail_fast`](crate::SetOptions::fail_fast).
+        #[must_use]
+        pub fn fail_fast(mut self, fail_fast: bool) -> Self {
+            self.context.limits.fails_fast = fail_fast;
+            self
+        }
     };
 }
-pub(crate) use polling_setters;
+pub(crate) use run_setters;
 
 /// Defines the operations on the nodes of a cluster, for a driver that has `status` and `workers`. The types in the
 /// signatures must be in scope.

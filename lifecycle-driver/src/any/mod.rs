@@ -6,7 +6,6 @@ mod document_diff;
 pub mod offline_preview;
 mod planned_profiles;
 mod preview_and_outcome;
-pub(crate) mod run_request;
 mod subject;
 
 pub use self::document::{AnyDocument, Described, DocumentKind};
@@ -319,17 +318,19 @@ impl AnyDriver {
         manifest: &Path,
     ) -> Result<Operation<AnyOutcome>, Error> {
         Ok(match (self, &document.described) {
-            (Self::Clusters(driver), Described::Gateway(gateway)) => {
-                to_any(driver.apply_gateway(gateway, &document.positions, manifest, options))
-            }
+            (Self::Clusters(driver), Described::Gateway(gateway)) => to_any(
+                driver.start_gateway_apply(gateway, &document.positions, manifest.into(), options),
+            ),
             (Self::Clusters(driver), Described::Profile(_)) => {
-                to_any(driver.apply_profile(&document.profile()?))
+                to_any(driver.start_profile_apply(&document.profile()?))
             }
-            (Self::Clusters(driver), _) => to_any(driver.apply(&document.cluster()?, options)),
+            (Self::Clusters(driver), _) => {
+                to_any(driver.start_cluster_apply((&document.cluster()?).into(), options))
+            }
             (Self::ClusterApi(driver), _) => {
-                to_any(driver.apply(&inline_addon_files(document)?, options))
+                to_any(driver.start_apply((&inline_addon_files(document)?).into(), options))
             }
-            (Self::Pools(driver), _) => to_any(driver.apply(&document.pools()?)),
+            (Self::Pools(driver), _) => to_any(driver.start_apply(&document.pools()?)),
         })
     }
 

@@ -153,7 +153,7 @@ impl ClusterApiDriver {
         self
     }
 
-    crate::driver_methods::polling_setters!();
+    crate::driver_methods::run_setters!();
 
     /// Returns the namespace of the clusters that this driver manages.
     #[doc(hidden)]
@@ -214,26 +214,13 @@ impl ClusterApiDriver {
             .preview)
     }
 
-    /// Creates or updates the cluster that a document describes, or resumes an interrupted run. Safe to repeat.
-    ///
-    /// The control plane is replaced before the workers, one Kubernetes minor version at a time. Server-side apply
-    /// never overwrites fields that another field manager owns.
-    ///
-    /// Replacing machines requires [`ApplyOptions::approve_repave`], except when resuming an approved operation.
-    /// Cluster API has no approval step of its own, so `wait_for_approval` has no effect.
-    ///
-    /// # Errors
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all blocking problems, before any change, or with the code
-    ///   `APPROVAL_NEEDED` and the nodes that would be replaced.
-    /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster or its namespace is being deleted.
-    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) if the rollout cannot succeed, as with a missing image.
-    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout), or a failed request.
-    pub fn apply<'a>(
+    /// Returns the operation that the runner runs for [`apply`](Self::apply).
+    pub(crate) fn start_apply(
         &self,
-        document: impl Into<DocumentRef<'a>>,
+        document: DocumentRef<'_>,
         options: &ApplyOptions,
     ) -> Operation<AppliedCluster> {
-        reconciler::start_apply(&self.context, document.into(), options.clone())
+        reconciler::start_apply(&self.context, document, options.clone())
     }
 
     /// Returns the plan for [`scale`](Self::scale), without changing anything.

@@ -32,11 +32,11 @@ use crate::{
 
 pub use self::documents::{cluster_api, read_document, write_document};
 pub use self::engine::call_engine;
-pub use self::operations::Limits;
 pub(crate) use self::operations::start_operation_without_hooks;
 pub use self::queries::only_reads;
 pub use crate::any::AnyDriver;
 pub use crate::plan::run_cancellable;
+pub use crate::set::RunRequest as Limits;
 
 #[doc(hidden)]
 pub use format_value as in_words;
@@ -48,7 +48,7 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `plan` is not a saved plan, or is the preview of
     /// an infeasible change.
     pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
-        operations::apply_call_limits(self, limits)
+        limits.bind_single(self)
     }
 
     /// Starts the operation called `name` with JSON arguments.

@@ -1,24 +1,19 @@
 //! Starts an operation by name for the bindings.
 
 use std::path::PathBuf;
-use std::time::Duration;
 
-use lifecycle_core::Pct;
-use sdk_transport::input::Quoting;
-use sdk_transport::{Error, input};
-use serde::{Deserialize, Deserializer};
+use sdk_transport::Error;
+use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, WatchSource, parse_request};
 use super::selection::mark_empty_selections;
 use super::size::Size;
 use super::target::{Resolved, Target};
-use crate::any::run_request::RunRequest;
 use crate::any::{AnyDriver, DocumentKind};
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
-use crate::set::saved_plans::{FAIL_FAST, raise_blockers};
-use crate::{ApplyOptions, Operation, ReplaceOptions, SavedPlan, SetPlan, UpdateOptions};
+use crate::{ApplyOptions, Operation, ReplaceOptions, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -44,98 +39,6 @@ enum OperationRequest {
     Service(Target, ServiceOptions),
     Repair(Target, RepairOptions),
     PreviewRepair(Target, RepairOptions),
-}
-
-/// The timeout and limits of one operation. JavaScript's field names are accepted too, so that errors quote the name
-/// that the caller wrote.
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct Limits {
-    #[serde(alias = "timeoutMs")]
-    timeout_ms: Option<u64>,
-    /// A saved plan, a preview that contains one, or the path of its file.
-    #[serde(deserialize_with = "deserialize_rejecting_null")]
-    plan: Option<Value>,
-    /// The former name of `plan`.
-    #[serde(deserialize_with = "deserialize_rejecting_null")]
-    agreed: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
-    max_lost: Option<Pct>,
-    #[serde(alias = "ignoreWindows")]
-    ignore_windows: bool,
-    #[serde(alias = "failFast")]
-    fail_fast: bool,
-    #[serde(alias = "bootstrapKubeconfig")]
-    bootstrap_kubeconfig: Option<PathBuf>,
-}
-
-/// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
-pub(super) fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
-    arguments: D,
-) -> Result<Option<T>, D::Error> {
-    T::deserialize(arguments).map(Some)
-}
-
-fn parse_saved_plan(name: &str, arguments: &Value) -> Result<RunRequest, Error> {
-    if let Value::String(path) = arguments {
-        if !std::path::Path::new(path).exists() {
-            let error = Error::invalid_input(format!("`{name}`: the file {path} does not exist"));
-            return Err(
-                error.with_hint("pass a preview or its `agreement`, or the path of a saved plan")
-            );
-        }
-        return SetPlan::read(path)?.into_single();
-    }
-    if arguments["documents"].is_array() {
-        return SetPlan::from_json(arguments, &format!("`{name}`"))?.into_single();
-    }
-    if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
-        let error =
-            Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
-        return Err(error.with_hint("pass the whole preview, not its `plan` field"));
-    }
-    let nested = arguments
-        .get("agreement")
-        .filter(|agreement| !agreement.is_null());
-    if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
-        raise_blockers(arguments)?;
-        let hint = "resolve the preview's `blockers`, and preview again; to run without a saved plan, omit the argument";
-        return Err(
-            Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
-        );
-    }
-    let text = nested.unwrap_or(arguments).to_string();
-    let read = input::from_json(name, &text, Quoting::Plain);
-    let plan: SavedPlan =
-        read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))?;
-    Ok(RunRequest {
-        plan: Some(plan),
-        fails_fast: arguments[FAIL_FAST] == true,
-        ..RunRequest::default()
-    })
-}
-
-pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
-    let saved = match (&limits.plan, &limits.agreed) {
-        (Some(_), Some(_)) => {
-            return Err(
-                Error::invalid_input("`agreed` is the former name of `plan`")
-                    .with_hint("pass only `plan`"),
-            );
-        }
-        (Some(plan), None) => parse_saved_plan("plan", plan)?,
-        (None, Some(plan)) => parse_saved_plan("agreed", plan)?,
-        (None, None) => RunRequest::default(),
-    };
-    let request = RunRequest {
-        max_lost: limits.max_lost,
-        ignores_windows: limits.ignore_windows,
-        fails_fast: limits.fail_fast || saved.fails_fast,
-        bootstrap_kubeconfig: limits.bootstrap_kubeconfig.clone(),
-        timeout: limits.timeout_ms.map(Duration::from_millis),
-        ..saved
-    };
-    Ok(request.bind(driver))
 }
 
 pub(super) fn start_operation(

@@ -3,18 +3,16 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use lifecycle_core::Pct;
 use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::documents::{DocumentArg, parse_request, to_fields, to_json};
-use super::operations::deserialize_rejecting_null;
 use crate::any::{AnyDocument, AnyDriver};
 use crate::pools::HookedOperation;
-use crate::set::{identity, pool_driver_like};
+use crate::set::{RunRequest, identity, pool_driver_like, preview, start_apply, start_delete};
 use crate::stepwise::{ReadNote, SetReader};
-use crate::{DocumentSet, ReadOptions, SetOptions, SetPlan};
+use crate::{DocumentSet, ReadOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -38,53 +36,12 @@ struct SetArg {
     #[serde(default)]
     unused_patterns: Vec<String>,
     #[serde(default)]
-    options: OptionsArg,
+    options: RunRequest,
 }
 
 impl SetArg {
     fn to_set(&self) -> Result<DocumentSet, Error> {
         Ok(to_set(&self.documents)?.with_unused_patterns(self.unused_patterns.clone()))
-    }
-}
-
-/// [`SetOptions`] as JSON. JavaScript's names are accepted too, so that errors quote the name that the caller wrote.
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-#[allow(clippy::struct_excessive_bools, reason = "independent options")]
-struct OptionsArg {
-    #[serde(deserialize_with = "deserialize_rejecting_null")]
-    plan: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
-    max_lost: Option<Pct>,
-    approve_repave: bool,
-    wait_for_approval: bool,
-    ignore_blockers: bool,
-    #[serde(alias = "ignoreWindows")]
-    ignore_windows: bool,
-    manifest: Option<PathBuf>,
-    concurrency: Option<u32>,
-    #[serde(alias = "failFast")]
-    fail_fast: bool,
-}
-
-impl OptionsArg {
-    fn parse(self) -> Result<SetOptions, Error> {
-        let plan = self.plan.map(|plan| match plan {
-            Value::String(path) => SetPlan::read(path),
-            preview => SetPlan::from_json(&preview, "`plan`"),
-        });
-        Ok(SetOptions {
-            plan: plan.transpose()?,
-            max_lost: self.max_lost,
-            approve_repave: self.approve_repave,
-            wait_for_approval: self.wait_for_approval,
-            ignore_blockers: self.ignore_blockers,
-            ignore_windows: self.ignore_windows,
-            manifest: self.manifest,
-            concurrency: self.concurrency,
-            fail_fast: self.fail_fast,
-            pool_driver: None,
-        })
     }
 }
 
@@ -156,8 +113,8 @@ pub(super) async fn run_query(
         SetQuery::Check(set) => to_json(&driver.check_set(&set.to_set()?).await?),
         SetQuery::Preview(set) => {
             let documents = set.to_set()?;
-            let options = set.options.parse()?;
-            to_json(&driver.preview_set(&documents, &options).await?)
+            let request = set.options.read_set_plan()?;
+            to_json(&Box::pin(preview(driver, &documents, request)).await?)
         }
         SetQuery::PreviewDelete(set) => to_json(&driver.preview_delete_set(&set.to_set()?).await?),
     }
@@ -169,20 +126,20 @@ pub(super) fn start_operation(
     arguments: Value,
     hooks: &[String],
 ) -> Result<HookedOperation, Error> {
-    let (start, set): (fn(&AnyDriver, &_, &_) -> _, _) = match parse_request(name, arguments)? {
-        SetRequest::Apply(set) => (AnyDriver::apply_set, set),
-        SetRequest::Delete(set) => (AnyDriver::delete_set, set),
+    let (start, set): (fn(_, _, _) -> _, _) = match parse_request(name, arguments)? {
+        SetRequest::Apply(set) => (start_apply, set),
+        SetRequest::Delete(set) => (start_delete, set),
     };
     let documents = set.to_set()?;
-    let options = set.options.parse()?;
+    let mut request = set.options.read_set_plan()?;
     // Without MAAS, the operation refuses machine pools, and nothing else calls hooks.
     let Ok(pool_driver) = pool_driver_like(driver) else {
-        let operation = start(driver, &documents, &options).into_json();
+        let operation = start(driver.clone(), documents, request).into_json();
         return Ok(HookedOperation::new(operation, None, Default::default()));
     };
     let (pool_driver, requests, replies) = pool_driver.forward_hooks(hooks)?;
-    let options = options.pool_driver(pool_driver);
+    request.pool_driver = Some(pool_driver);
 
-    let operation = start(driver, &documents, &options).into_json();
+    let operation = start(driver.clone(), documents, request).into_json();
     Ok(HookedOperation::new(operation, Some(requests), replies))
 }

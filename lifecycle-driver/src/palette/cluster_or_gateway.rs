@@ -6,9 +6,8 @@ use sdk_transport::Error;
 
 use super::Driver;
 use super::commands::preview::{assess_apply, preflight_document};
-use super::commands::update::start_apply;
 use super::gateway::DEFAULT_MANIFEST;
-use super::gateway::install::{InstalledGateway, start_gateway_install};
+use super::gateway::install::InstalledGateway;
 use super::gateway::preflight::preflight_gateway;
 use super::gateway::preview::assess_gateway;
 use crate::document::{GatewayFile, UNKNOWN_POSITIONS};
@@ -43,7 +42,7 @@ impl<'a, T: Into<DocumentRef<'a>>> ClusterOrGateway<'a> for T {
     }
 
     fn apply_with(self, driver: &Driver, options: &ApplyOptions) -> Operation<AppliedCluster> {
-        start_apply(&driver.context, self.into(), options.into())
+        apply_cluster(driver, self.into(), options)
     }
 }
 
@@ -57,6 +56,14 @@ fn preview_cluster(
     cluster: DocumentRef<'_>,
 ) -> BoxFuture<'_, Result<ClusterPreview, Error>> {
     Box::pin(async move { Ok(assess_apply(&driver.context, cluster).await?.preview) })
+}
+
+fn apply_cluster(
+    driver: &Driver,
+    cluster: DocumentRef<'_>,
+    options: &ApplyOptions,
+) -> Operation<AppliedCluster> {
+    driver.run_alone(driver.start_cluster_apply(cluster, options), cluster.name())
 }
 
 macro_rules! gateway_document {
@@ -84,7 +91,7 @@ macro_rules! gateway_document {
                 let (context, $gateway) = (&driver.context, self);
                 let manifest = context.gateway_manifest.clone();
                 let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
-                start_gateway_install("apply", context, self, $positions, manifest, options.into())
+                driver.apply_gateway(self, $positions, manifest, options)
             }
         }
     };

@@ -1,7 +1,7 @@
 //! The public methods of [`Driver`], which delegate to the other modules.
 //!
-//! This is the only module of the back end that imports the other back ends, `any` or `ffi`. The struct is
-//! declared in the parent module so that those modules can name it without an import cycle.
+//! This is the only module of the back end that imports the other back ends, `any`, `set` or `ffi`. The struct
+//! is declared in the parent module so that those modules can name it without an import cycle.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -44,12 +44,12 @@ use super::commands::profile_export::Overrides;
 use super::commands::replace::{preview_replace, start_replace};
 use super::commands::scale::{Resize, start_gateway_resize, start_scale};
 use super::commands::update::{
-    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_update,
+    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
 };
 use super::execute::repave::UpdateOptions;
 use super::observe::project::fetch_cluster_project_label;
 use crate::any::AnyDriver;
-use crate::driver_methods::{cluster_node_methods, polling_setters};
+use crate::driver_methods::{cluster_node_methods, run_setters};
 use crate::ffi::start_operation_without_hooks;
 use crate::gate::Assessment;
 use crate::plan::steps;
@@ -58,6 +58,7 @@ use crate::pools::{
     ServiceTargets, ServicedPools,
 };
 use crate::preflight::Preflight;
+use crate::set::{Applied, run_alone};
 use crate::{
     AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterFile, ClusterPreview, Created,
     DeletedCluster, DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation,
@@ -169,7 +170,7 @@ impl Driver {
         Ok(Self { context })
     }
 
-    polling_setters!();
+    run_setters!();
 
     /// Sets the engine's limits, tolerances and step durations.
     #[must_use]
@@ -877,14 +878,42 @@ impl Driver {
         manifest: impl Into<PathBuf>,
         options: &ApplyOptions,
     ) -> Operation<InstalledGateway> {
-        let options = options.into();
+        let operation = self.start_gateway_apply(gateway, positions, manifest.into(), options);
+        self.run_alone(operation, &gateway.name)
+    }
+
+    /// Returns the operation that the runner runs for a gateway's document.
+    pub(crate) fn start_gateway_apply(
+        &self,
+        gateway: &GatewayDocument,
+        positions: &Positions,
+        manifest: PathBuf,
+        options: &ApplyOptions,
+    ) -> Operation<InstalledGateway> {
         start_gateway_install(
             "apply",
             &self.context,
             gateway,
             positions,
-            manifest.into(),
-            options,
+            manifest,
+            options.into(),
         )
+    }
+
+    /// Returns the operation that the runner runs for a cluster's document.
+    pub(crate) fn start_cluster_apply(
+        &self,
+        cluster: DocumentRef<'_>,
+        options: &ApplyOptions,
+    ) -> Operation<AppliedCluster> {
+        start_apply(&self.context, cluster, options.into())
+    }
+
+    pub(super) fn run_alone<T: Applied>(
+        &self,
+        operation: Operation<T>,
+        name: &str,
+    ) -> Operation<T> {
+        run_alone(operation, name, &self.context.clock, &self.context.watch)
     }
 }

@@ -82,7 +82,7 @@ use self::context::purpose::Purpose;
 use self::execute::repair::state::Repairs;
 use crate::cluster_worker_access::ClusterManager;
 use crate::deletion::DeletionPreview;
-use crate::driver_methods::polling_setters;
+use crate::driver_methods::run_setters;
 use crate::gate::Assessment;
 use crate::reconcile::Supervisor;
 use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
@@ -142,7 +142,7 @@ impl PoolDriver {
         Client::from_env().map(Self::new)
     }
 
-    polling_setters!();
+    run_setters!();
 
     /// Sets [`interval`](Self::interval) and [`timeout`](Self::timeout) together. To watch pools, use
     /// [`reconcile`](Self::reconcile).
@@ -224,12 +224,8 @@ impl PoolDriver {
         preview_apply(&self.context, file)
     }
 
-    /// Allocates and deploys the machines that a document describes, replaces outdated machines and releases surplus
-    /// machines. Call it again at any time to resume an interrupted run.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
-    pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
+    /// Returns the operation that the runner runs for [`apply`](Self::apply).
+    pub(crate) fn start_apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
         let ctx = self.context.clone();
         let file = file.clone();
         let supervisor =

@@ -10,7 +10,7 @@ use sdk_transport::deadline::{CLEANUP_GRACE, Deadline, WRITE_GRACE};
 use sdk_transport::text::{OneLine, one_line};
 use sdk_transport::{Clock, Error, ErrorKind, message, sent_writes};
 use tokio::time::sleep;
-use tracing::Instrument;
+use tracing::{Instrument, Span};
 
 use super::options::WatchOptions;
 use super::reporter::TRACE_TARGET;
@@ -24,6 +24,7 @@ tokio::task_local! {
 
 /// The operation that is running, as the operations inside it see it.
 struct Running {
+    action: &'static str,
     document: String,
     /// Whether an operation inside this one has logged its failure.
     has_nested_failure: AtomicBool,
@@ -68,10 +69,9 @@ impl Supervisor {
     }
 
     pub(super) async fn run<T>(self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {
-        // At a lower level, a subscriber that takes only warnings would get them without these fields.
-        let document = one_line(&self.document);
-        let span = tracing::warn_span!(target: TRACE_TARGET, "operation", action = self.action, document = &*document);
+        let span = self.new_span();
         let running = Arc::new(Running {
+            action: self.action,
             document: self.document.clone(),
             has_nested_failure: AtomicBool::new(false),
         });
@@ -83,6 +83,19 @@ impl Supervisor {
 
         span.in_scope(|| self.log_end(outcome.as_ref().err(), &running.has_nested_failure));
         outcome
+    }
+
+    /// The runner and the back end share one span for a document.
+    fn new_span(&self) -> Span {
+        let is_same =
+            |outer: &Arc<Running>| outer.action == self.action && outer.document == self.document;
+        if CURRENT.try_with(is_same) == Ok(true) {
+            return Span::none();
+        }
+
+        // At a lower level, a subscriber that takes only warnings would get them without these fields.
+        let document = one_line(&self.document);
+        tracing::warn_span!(target: TRACE_TARGET, "operation", action = self.action, document = &*document)
     }
 
     async fn limit<T>(&self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 use super::deletion::{DeletionTarget, is_gone, is_missing, preview_deletions};
 use super::documents::DocumentSet;
 use super::event_forwarder::EventForwarder;
-use super::options::SetOptions;
 use super::planned_set::plan_members;
 use super::planner::{SetMember, check_members};
+use super::request::RunRequest;
 use super::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };
@@ -23,9 +23,9 @@ use crate::{PoolDriver, ProfileSelector};
 fn select_driver(
     driver: &AnyDriver,
     document: &AnyDocument,
-    options: &SetOptions,
+    request: &RunRequest,
 ) -> Result<AnyDriver, Error> {
-    let mut selected = match (document.kind(), &options.pool_driver) {
+    let mut selected = match (document.kind(), &request.pool_driver) {
         (DocumentKind::Pools, Some(pools)) => AnyDriver::Pools(Box::new(pools.clone())),
         (DocumentKind::Pools, None) => AnyDriver::Pools(Box::new(pool_driver_like(driver)?)),
         _ => driver.clone(),
@@ -37,8 +37,6 @@ fn select_driver(
     if let AnyDriver::Pools(pools) = &mut selected {
         pools.context = pools.context.for_command();
     }
-    let mut request = options.to_request();
-    request.max_lost = request.max_lost.or(driver.limits().max_lost);
     Ok(request.bind(selected))
 }
 
@@ -59,11 +57,11 @@ pub(crate) fn pool_driver_like(driver: &AnyDriver) -> Result<PoolDriver, Error> 
 fn to_members(
     driver: &AnyDriver,
     documents: &[AnyDocument],
-    options: &SetOptions,
+    request: &RunRequest,
 ) -> Result<Vec<SetMember>, Error> {
     let members = documents.iter().map(|document| {
         Ok(SetMember {
-            driver: select_driver(driver, document, options)?,
+            driver: select_driver(driver, document, request)?,
             document: document.clone(),
         })
     });
@@ -71,7 +69,11 @@ fn to_members(
 }
 
 pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCheck, Error> {
-    let members = to_members(driver, set.documents(), &SetOptions::default())?;
+    let members = to_members(
+        driver,
+        set.documents(),
+        &RunRequest::default().with_settings_of(driver),
+    )?;
     let mut documents = Vec::new();
     for (document, preflight) in set.documents().iter().zip(check_members(&members).await) {
         documents.push(DocumentCheck {
@@ -85,21 +87,22 @@ pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCh
     Ok(SetCheck { ok, documents })
 }
 
-pub(super) async fn preview(
+pub(crate) async fn preview(
     driver: &AnyDriver,
     set: &DocumentSet,
-    options: &SetOptions,
+    request: RunRequest,
 ) -> Result<SetPreview, Error> {
-    let members = to_members(driver, set.documents(), options)?;
+    let request = &request.with_settings_of(driver);
+    let members = to_members(driver, set.documents(), request)?;
     let planned = plan_members(&members).await;
-    let estimate = planned.estimate(options.to_schedule_options()?).await;
+    let estimate = planned.estimate(request.to_schedule_options()?).await;
 
     let mut documents = Vec::new();
     for (document, preview) in set.documents().iter().zip(planned.into_previews()) {
         documents.push(DocumentPreview::apply(document, preview?));
     }
     Ok(SetPreview {
-        fail_fast: options.fail_fast,
+        fail_fast: request.fail_fast,
         ..SetPreview::new(documents).with_estimate(estimate)
     })
 }
@@ -107,28 +110,29 @@ pub(super) async fn preview(
 pub(super) async fn apply(
     driver: &AnyDriver,
     set: &DocumentSet,
-    options: &SetOptions,
+    request: RunRequest,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
+    let request = &request.with_settings_of(driver);
     let mut documents = set.documents().to_vec();
-    let plans = options
-        .plan
+    let plans = request
+        .set_plan
         .as_ref()
         .map(|plan| plan.arrange(&mut documents))
         .transpose()?;
-    let mut members = to_members(driver, &documents, options)?;
+    let mut members = to_members(driver, &documents, request)?;
     for (member, plan) in members.iter_mut().zip(plans.iter().flatten()) {
         member.driver = member.driver.clone().with_limits(Some(&plan.saved), None);
     }
 
     let run = ApplyRun {
         members,
-        options: options.to_apply_options(),
-        manifest: options
+        options: request.to_apply_options(),
+        manifest: request
             .manifest
             .clone()
             .unwrap_or_else(|| DEFAULT_MANIFEST.into()),
-        schedule: options.to_schedule_options()?,
+        schedule: request.to_schedule_options()?,
     };
 
     report.report_step("checking all documents before the first change");
@@ -143,12 +147,12 @@ pub(super) async fn apply(
 fn to_targets(
     driver: &AnyDriver,
     set: &DocumentSet,
-    options: &SetOptions,
+    request: &RunRequest,
 ) -> Result<Vec<DeletionTarget>, Error> {
     set.check_may_be_deleted()?;
 
     let targets = set.documents().iter().rev().map(|document| {
-        let mut driver = select_driver(driver, document, options)?.for_document(Some(document))?;
+        let mut driver = select_driver(driver, document, request)?.for_document(Some(document))?;
         driver.limits_mut().max_lost = None;
         Ok(DeletionTarget {
             name: document.name().to_owned(),
@@ -166,7 +170,7 @@ pub(super) async fn preview_delete(
     driver: &AnyDriver,
     set: &DocumentSet,
 ) -> Result<SetPreview, Error> {
-    let targets = to_targets(driver, set, &SetOptions::default())?;
+    let targets = to_targets(driver, set, &RunRequest::default())?;
     let mut documents = Vec::new();
     for (document, preview) in set
         .documents()
@@ -184,19 +188,20 @@ pub(super) async fn preview_delete(
 pub(super) async fn delete(
     driver: &AnyDriver,
     set: &DocumentSet,
-    options: &SetOptions,
+    request: RunRequest,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
+    let request = &request.with_settings_of(driver);
     let run = DeletionRun {
-        targets: to_targets(driver, set, options)?,
+        targets: to_targets(driver, set, request)?,
         force: None,
         has_previews: true,
-        schedule: options.to_schedule_options()?,
+        schedule: request.to_schedule_options()?,
     };
 
     report.report_step("checking all documents before the first change");
     let mut forwarder =
-        EventForwarder::new(report, Vec::new()).with_deletion_plan(options.plan.as_ref());
+        EventForwarder::new(report, Vec::new()).with_deletion_plan(request.set_plan.as_ref());
     let results = run.review_and_run(&mut forwarder).await?.into_iter();
     forwarder.finish();
 

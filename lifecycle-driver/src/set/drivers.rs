@@ -6,6 +6,7 @@ use sdk_transport::Error;
 use super::calls;
 use super::documents::DocumentSet;
 use super::options::SetOptions;
+use super::request::RunRequest;
 use super::results::{SetCheck, SetOutcome, SetPreview};
 use crate::any::AnyDriver;
 use crate::plan::text::format_names;
@@ -40,7 +41,9 @@ macro_rules! set_methods {
                 set: &'a DocumentSet,
                 options: &'a SetOptions,
             ) -> BoxFuture<'a, Result<SetPreview, Error>> {
-                Box::pin(async move { calls::preview(&$to_any(self), set, options).await })
+                Box::pin(
+                    async move { calls::preview(&$to_any(self), set, options.to_request()).await },
+                )
             }
 
             /// Applies the documents of a set, by default one at a time. Repeat the call to resume an interrupted run.
@@ -57,7 +60,7 @@ macro_rules! set_methods {
                 set: &DocumentSet,
                 options: &SetOptions,
             ) -> Operation<SetOutcome> {
-                start_apply($to_any(self), set.clone(), options.clone())
+                start_apply($to_any(self), set.clone(), options.to_request())
             }
 
             /// Returns the plan for [`delete_set`](Self::delete_set), without the resources that do not exist. Changes
@@ -83,7 +86,7 @@ macro_rules! set_methods {
                 set: &DocumentSet,
                 options: &SetOptions,
             ) -> Operation<SetOutcome> {
-                start_delete($to_any(self), set.clone(), options.clone())
+                start_delete($to_any(self), set.clone(), options.to_request())
             }
         }
     };
@@ -106,19 +109,28 @@ fn pools_to_any(driver: &PoolDriver) -> AnyDriver {
     AnyDriver::Pools(Box::new(driver.clone()))
 }
 
-fn start_apply(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
+pub(crate) fn start_apply(
+    driver: AnyDriver,
+    set: DocumentSet,
+    request: RunRequest,
+) -> Operation<SetOutcome> {
     let supervisor = Supervisor::new("apply_set", &list_names(&set), driver.clock());
     Operation::start(supervisor, |report| async move {
-        calls::apply(&driver, &set, &options, &report).await
+        calls::apply(&driver, &set, request, &report).await
     })
 }
 
-fn start_delete(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
+pub(crate) fn start_delete(
+    driver: AnyDriver,
+    set: DocumentSet,
+    request: RunRequest,
+) -> Operation<SetOutcome> {
     let supervisor = Supervisor::new("delete_set", &list_names(&set), driver.clock());
     Operation::start(supervisor, |report| async move {
-        calls::delete(&driver, &set, &options, &report).await
+        calls::delete(&driver, &set, request, &report).await
     })
 }
+
 fn list_names(set: &DocumentSet) -> String {
     let names = set
         .documents()

@@ -1,16 +1,13 @@
 //! The options of the calls for a set of documents.
 
-use std::num::NonZero;
 use std::path::PathBuf;
 
 use call_definitions::Setters;
 use lifecycle_core::Pct;
-use sdk_transport::Error;
 
+use super::request::RunRequest;
 use super::saved_plans::SetPlan;
-use super::schedule::ScheduleOptions;
-use crate::any::run_request::RunRequest;
-use crate::{ApplyOptions, PoolDriver};
+use crate::PoolDriver;
 
 /// Options for previewing, applying and deleting a [`DocumentSet`](crate::DocumentSet).
 #[derive(Clone, Debug, Default, Setters)]
@@ -45,30 +42,32 @@ pub struct SetOptions {
 }
 
 impl SetOptions {
-    pub(super) fn to_schedule_options(&self) -> Result<ScheduleOptions, Error> {
-        let concurrency = NonZero::new(self.concurrency.unwrap_or(1)).ok_or_else(|| {
-            Error::invalid_input("`concurrency` must be at least 1")
-                .with_hint("omit it to run one document at a time")
-        })?;
-        Ok(ScheduleOptions {
-            concurrency,
-            fail_fast: self.fail_fast || self.plan.as_ref().is_some_and(SetPlan::is_fail_fast),
-        })
-    }
-
-    /// The plan and the schedule concern the whole set, so the run adds them for each document.
     pub(super) fn to_request(&self) -> RunRequest {
+        // Every field is named, so that a new option cannot be forgotten here.
+        let Self {
+            plan,
+            max_lost,
+            approve_repave,
+            wait_for_approval,
+            ignore_blockers,
+            ignore_windows,
+            manifest,
+            concurrency,
+            fail_fast,
+            pool_driver,
+        } = self.clone();
         RunRequest {
-            max_lost: self.max_lost,
-            ignores_windows: self.ignore_windows,
+            set_plan: plan,
+            max_lost,
+            approve_repave,
+            wait_for_approval,
+            ignore_blockers,
+            ignore_windows,
+            manifest,
+            concurrency,
+            fail_fast,
+            pool_driver,
             ..RunRequest::default()
         }
-    }
-
-    pub(super) fn to_apply_options(&self) -> ApplyOptions {
-        ApplyOptions::new()
-            .approve_repave(self.approve_repave)
-            .wait_for_approval(self.wait_for_approval)
-            .ignore_blockers(self.ignore_blockers)
     }
 }

@@ -7,7 +7,7 @@ use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::saved_plans::{FAIL_FAST, SetPlan, text_is_saved_plan};
+use super::saved_plans::{SetPlan, mark_fail_fast, text_is_saved_plan};
 use crate::document::read_file;
 use crate::stored_file::{self, Readers};
 
@@ -58,9 +58,7 @@ impl PlanFile {
     /// Those of [`PlanFile::save`].
     pub fn save_with_fail_fast(self, previews: &[impl Serialize]) -> Result<(), Error> {
         let mut previews: Vec<Value> = previews.iter().map(|preview| json!(preview)).collect();
-        for preview in previews.iter_mut().filter_map(Value::as_object_mut) {
-            preview.insert(FAIL_FAST.to_owned(), true.into());
-        }
+        previews.iter_mut().for_each(mark_fail_fast);
         self.save(&previews)
     }
 

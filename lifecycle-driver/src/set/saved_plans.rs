@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
+use sdk_transport::input::{self, Quoting};
 use sdk_transport::{Error, Suggestion, message};
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::deletion::DeletionTarget;
-use crate::any::run_request::RunRequest;
 use crate::any::{AnyDocument, AnyPreview, DocumentKind};
 use crate::document::{read_file, read_tree};
 use crate::plan::saved_plan_view::Remainder;
@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// The key with which a plan file marks its previews.
-pub(crate) const FAIL_FAST: &str = "fail_fast";
+const FAIL_FAST: &str = "fail_fast";
 
 /// The saved plans of a set of documents. It restricts a run to what [`SetPreview`](crate::SetPreview) showed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ impl SetPlan {
         Self::from_json(&tree.to_json(), file)
     }
 
-    pub(crate) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
+    pub(super) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
         previews(value).iter().try_for_each(raise_blockers)?;
         Self::from_feasible_previews(value, source)
     }
@@ -68,7 +68,7 @@ impl SetPlan {
             is_fail_fast: previews(value)
                 .iter()
                 .chain([value])
-                .any(|preview| preview[FAIL_FAST] == true),
+                .any(is_marked_fail_fast),
             source: source.to_owned(),
         })
     }
@@ -129,8 +129,8 @@ impl SetPlan {
         Ok(reviewed)
     }
 
-    /// Returns the plan of a call that has a single target.
-    pub(crate) fn into_single(mut self) -> Result<RunRequest, Error> {
+    /// Returns the plan of a call that has a single target, and whether it was made with `fail_fast`.
+    fn into_single(mut self) -> Result<(SavedPlan, bool), Error> {
         if self.plans.len() != 1 {
             let reason = format!(
                 "the plan is for {} documents, but the call has one",
@@ -138,11 +138,7 @@ impl SetPlan {
             );
             return Err(invalid_plan(&self.source, &reason));
         }
-        Ok(RunRequest {
-            plan: self.plans.pop(),
-            fails_fast: self.is_fail_fast,
-            ..RunRequest::default()
-        })
+        Ok((self.plans.remove(0), self.is_fail_fast))
     }
 
     /// Returns one plan for each of the `existing` targets. The plan may also list `missing` targets, which an
@@ -247,6 +243,53 @@ impl ReviewedPlan {
     }
 }
 
+/// Reads the argument `name` of a call that has a single target. Returns the plan, and whether it was made with `fail_fast`.
+pub(super) fn read_single_plan(name: &str, arguments: &Value) -> Result<(SavedPlan, bool), Error> {
+    if let Value::String(path) = arguments {
+        if !Path::new(path).exists() {
+            let error = Error::invalid_input(format!("`{name}`: the file {path} does not exist"));
+            return Err(
+                error.with_hint("pass a preview or its `agreement`, or the path of a saved plan")
+            );
+        }
+        return SetPlan::read(path)?.into_single();
+    }
+    if arguments["documents"].is_array() {
+        return SetPlan::from_json(arguments, &format!("`{name}`"))?.into_single();
+    }
+    if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
+        let error =
+            Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
+        return Err(error.with_hint("pass the whole preview, not its `plan` field"));
+    }
+    let nested = arguments
+        .get("agreement")
+        .filter(|agreement| !agreement.is_null());
+    if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
+        raise_blockers(arguments)?;
+        let hint = "resolve the preview's `blockers`, and preview again; to run without a saved plan, omit the argument";
+        return Err(
+            Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
+        );
+    }
+    let text = nested.unwrap_or(arguments).to_string();
+    let read = input::from_json(name, &text, Quoting::Plain);
+    let plan: SavedPlan =
+        read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))?;
+    Ok((plan, is_marked_fail_fast(arguments)))
+}
+
+fn is_marked_fail_fast(preview: &Value) -> bool {
+    preview[FAIL_FAST] == true
+}
+
+/// Records in a serialized preview that its run must stop at the first failure.
+pub(super) fn mark_fail_fast(preview: &mut Value) {
+    if let Some(fields) = preview.as_object_mut() {
+        fields.insert(FAIL_FAST.to_owned(), true.into());
+    }
+}
+
 /// Tells apart the documents of one name: those of different kinds, and the versions of a profile.
 fn count_differences(document: &AnyDocument, saved: &SavedPlan, preview: &Value) -> usize {
     let is_for_pools = saved.place.palette.is_none() && saved.place.management_cluster.is_none();
@@ -330,7 +373,7 @@ fn read_saved_plan(preview: &Value, source: &str) -> Result<SavedPlan, Error> {
 }
 
 /// Fails as a run would have failed when the preview was made.
-pub(crate) fn raise_blockers(preview: &Value) -> Result<(), Error> {
+fn raise_blockers(preview: &Value) -> Result<(), Error> {
     let blockers = Vec::<Problem>::deserialize(&preview["blockers"]).unwrap_or_default();
     if blockers.is_empty() {
         return Ok(());

@@ -34,6 +34,11 @@ impl Driver {
     /// # Errors
     /// The blockers of [`Driver::preview_profile`], such as an edit to a version that clusters use, and its errors.
     pub fn apply_profile(&self, profile: &ProfileFile) -> Operation<AppliedProfile> {
+        self.run_alone(self.start_profile_apply(profile), &profile.name)
+    }
+
+    /// Returns the operation that the runner runs for a profile's document.
+    pub(crate) fn start_profile_apply(&self, profile: &ProfileFile) -> Operation<AppliedProfile> {
         start_profile_apply(&self.context, profile)
     }
 

@@ -10,8 +10,7 @@ use sdk_transport::Error;
 use super::RunObserver;
 use super::erasure::after_erasure;
 use super::runner::{DocumentResult, Work, limit_planning, run_documents};
-use crate::any::run_request::RunRequest;
-use crate::any::{AnyOutcome, AnyPreview};
+use crate::any::{AnyDriver, AnyOutcome, AnyPreview};
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
@@ -103,14 +102,8 @@ impl ApplyRun {
 
     /// Gives every driver the options of the run. A plan keeps its own copies of the drivers, so this comes first.
     fn bind_options(&mut self) {
-        let request = RunRequest {
-            ignores_blockers: self.options.despite_blockers,
-            fails_fast: self.schedule.fail_fast,
-            ..RunRequest::default()
-        };
         for member in &mut self.members {
-            member.driver = request.clone().bind(member.driver.clone());
-            member.driver.limits_mut().versions.enable();
+            member.driver = bind_run_options(member.driver.clone(), &self.options, self.schedule);
         }
     }
 
@@ -206,6 +199,19 @@ impl ApplyRun {
         }
         results
     }
+}
+
+/// Returns the driver with which a run plans and applies a document.
+pub(super) fn bind_run_options(
+    driver: AnyDriver,
+    options: &ApplyOptions,
+    schedule: ScheduleOptions,
+) -> AnyDriver {
+    let mut driver = driver.ignore_validation(options.despite_blockers);
+    let limits = driver.limits_mut();
+    limits.fails_fast |= schedule.fail_fast;
+    limits.versions.enable();
+    driver
 }
 
 struct Applying<'a> {

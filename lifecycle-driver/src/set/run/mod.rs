@@ -14,6 +14,7 @@ use sdk_transport::Error;
 
 pub use self::apply::{ApplyApproval, ApplyReviewer, ApplyRun};
 pub use self::delete::{DeletionApproval, DeletionReviewer, DeletionRun};
+pub(crate) use self::single::{Applied, run_alone};
 pub use self::state::RunState;
 use crate::Event;
 use crate::any::AnyOutcome;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::{NOT_STARTED, SetOptions};
+use lifecycle_driver::{ApplyOptions, NOT_STARTED, SetOptions};
 use serde_json::{Value, json};
 use testbed::palette::Trouble;
 
@@ -57,6 +57,24 @@ async fn three_failed_deployments_fail_the_canary() {
             "Palette keeps trying",
         ],
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn drivers_fail_fast_applies_to_one_document_and_to_a_set() {
+    let fleet = Fleet::start(7).await;
+    fleet.create(&clusters(2, 1, "1.0.0")).await;
+    inject(&fleet, Trouble::FailedDeployments);
+    let driver = fleet.driver.clone().fail_fast(true);
+    let set = to_set(&clusters(2, 1, "1.1.0"));
+
+    let cluster = set.documents()[0].cluster().unwrap();
+    let options = ApplyOptions::new().approve_repave(true);
+    let error = driver.apply(&cluster, &options).await.unwrap_err();
+    assert_eq!(error.code(), "FAILED_STATE");
+    assert_contains(&error, &["3 successive attempts"]);
+
+    let error = driver.apply_set(&set, &concurrent()).await.unwrap_err();
+    assert_eq!(error_codes(&error), ["FAILED_STATE", NOT_STARTED]);
 }
 
 #[tokio::test(start_paused = true)]

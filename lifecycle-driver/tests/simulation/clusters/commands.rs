@@ -141,6 +141,7 @@ impl Session {
         let mut driver =
             driver
                 .without_maas(access == Access::WithoutMaas)
+                .fail_fast(connection.process.is_multiple_of(3))
                 .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
                 .watch(WatchOptions::new().interval(2 * MINUTE).timeout(
                     connection.timeout_or(COMMAND_TIMEOUT + time_for_pauses(&documents[0])),

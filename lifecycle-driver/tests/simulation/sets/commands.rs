@@ -92,6 +92,7 @@ impl Session {
         let maas = maas_client(testbed, testbed.maas_url(), connection.clone());
         let driver = Driver::new(maas, palette_client(testbed, connection.clone()))
             .account_credentials(testbed.maas_url(), testbed.maas_api_key())
+            .fail_fast(directory["run"]["fail_fast"] == true && driver_fails_fast(&connection))
             // The timeout applies to each document.
             .watch(
                 WatchOptions::new()
@@ -158,7 +159,8 @@ impl Session {
 
     fn options(&self) -> Result<SetOptions, Error> {
         let run = &self.directory["run"];
-        let mut options = SetOptions::new().fail_fast(run["fail_fast"] == true);
+        let mut options = SetOptions::new()
+            .fail_fast(run["fail_fast"] == true && !driver_fails_fast(&self.connection));
         options.concurrency = serde_json::from_value(run["concurrency"].clone()).unwrap();
         if let Command::Apply(Apply { approve, max_lost }) = self.command {
             (options.approve_repave, options.max_lost) = (approve, max_lost.map(Pct::Count));
@@ -189,4 +191,9 @@ impl Session {
         self.lab.checker().record_saved_plan();
         Ok(())
     }
+}
+
+/// Every second process sets `fail_fast` on its driver, and not in the options of the call.
+fn driver_fails_fast(connection: &Connection) -> bool {
+    connection.process.is_multiple_of(2)
 }

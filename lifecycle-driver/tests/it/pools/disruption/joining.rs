@@ -109,3 +109,23 @@ async fn three_failed_attempts_give_one_warning_and_the_timeout_repeats_the_caus
     );
     assert!(error.hint().unwrap().contains("join token"));
 }
+
+#[tokio::test]
+async fn drivers_fail_fast_ends_the_run_at_the_third_failed_attempt() {
+    let builder = testbed_builder().timings(testbed::Timings::default());
+    let testbed = builder.machines(10).start().await.unwrap();
+    let driver = PoolDriver::new(maas_client(&testbed))
+        .is_ready(|_| async { Ok(false) })
+        .watch(watch_options().timeout(HOUR * 5 / 4))
+        .fail_fast(true);
+
+    let error = driver
+        .apply(&lab_document(1, "jammy", "ready: {within_s: 60}"))
+        .await
+        .unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::FailedState, "{error}");
+    assert!(
+        error.to_string().contains("3 successive attempts"),
+        "{error}"
+    );
+}
