@@ -52,14 +52,16 @@ struct Lister {
 }
 
 const REQUESTS: &str = "requests and json";
+const URLLIB: &str = "urllib and json";
 const FETCH: &str = "fetch";
 const LIBMAAS: &str = "python-libmaas 0.6.8";
 
 #[rustfmt::skip]
-const LISTERS: [Lister; 11] = [
+const LISTERS: [Lister; 12] = [
     Lister { name: REQUESTS, command: ("BENCH_PYTHON", "requests"), baseline: REQUESTS, target: None },
     Lister { name: "Python", command: ("BENCH_PYTHON", "machines"), baseline: REQUESTS, target: Some([0.6, 0.25]) },
-    Lister { name: "Python, to_dict()", command: ("BENCH_PYTHON", "dicts"), baseline: REQUESTS, target: Some([1.5, 1.0]) },
+    Lister { name: URLLIB, command: ("BENCH_PYTHON", "urllib"), baseline: URLLIB, target: None },
+    Lister { name: "Python, to_dict()", command: ("BENCH_PYTHON", "dicts"), baseline: URLLIB, target: Some([1.2, 1.0]) },
     Lister { name: "CLI, table", command: ("BENCH_PYTHON", "table"), baseline: REQUESTS, target: Some([0.75, 0.3]) },
     Lister { name: "CLI, -o json", command: ("BENCH_PYTHON", "json"), baseline: REQUESTS, target: Some([1.5, 0.5]) },
     Lister { name: "Rust", command: ("", "machines"), baseline: REQUESTS, target: None },

@@ -1,4 +1,4 @@
-"""Lists the machines from Python or the CLI: `machines|dicts|requests|table|json URL KEY`."""
+"""Lists the machines from Python or the CLI: `machines|dicts|requests|urllib|table|json URL KEY`."""
 
 import json
 import os
@@ -31,6 +31,11 @@ elif task == "requests":
 
     with measured() as cost:
         cost["count"] = sum(m["status_name"] == "Ready" for m in requests.get(f"{url}/api/2.0/machines/", timeout=600).json())
+elif task == "urllib":
+    from urllib.request import urlopen
+
+    with measured() as cost:
+        cost["count"] = len(json.load(urlopen(f"{url}/api/2.0/machines/", timeout=600)))
 else:
     from palette_maas import maas
 
