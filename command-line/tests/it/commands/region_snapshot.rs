@@ -38,6 +38,12 @@ async fn simulator_started_from_a_snapshot_lists_the_same_objects_as_the_origina
     // The simulated region also accepts changes.
     let deploy = ["maas", "machine", "deploy", "node01"];
     assert_eq!(run(cli_for(&twin, folder.path(), &deploy)).await.0, 0);
+
+    // A snapshot lists no versions of its images, which must be usable all the same.
+    let pools = json!({"schema_version": 1, "name": "lab", "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]});
+    std::fs::write(folder.path().join("pools.yaml"), pools.to_string()).unwrap();
+    let (code, out, err) = run(cli_for(&twin, folder.path(), &["check", "pools.yaml"])).await;
+    assert_eq!(code, 0, "{out}{err}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -323,6 +323,7 @@ fn add_progress(json: &mut Value, received: u64, size: u64) {
 
 fn render(state: &State, resource: &mut Value, render_context: RenderContext) {
     if resource.get("sets").is_none() {
+        resource["sets"] = json!({});
         let file = json!({ "filename": "root-tgz", "filetype": "root-tgz", "size": 1 });
         add_version(resource, &today(state), file, true);
     }
