@@ -4,8 +4,10 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use sdk_transport::{Error, ErrorKind};
+use serde::de::IgnoredAny;
 
-use super::{Machine, MachineHandle, NodeStatus};
+use super::{Machine, MachineFilter, MachineHandle, NodeStatus};
+use crate::Client;
 use crate::feed::FULL_POLL_INTERVAL;
 
 /// A poll that begins this close to the timeout may be the last one.
@@ -61,6 +63,9 @@ impl<'a> MachineTracker<'a> {
             self.read = None;
             let machine = match self.handle.get().await {
                 Err(error) if error.kind() == ErrorKind::Forbidden && self.last.is_some() => {
+                    if !is_hidden(client, &system_id).await {
+                        return Err(error);
+                    }
                     self.is_reallocated = true;
                     return Ok(Sighting {
                         machine: None,
@@ -82,6 +87,13 @@ impl<'a> MachineTracker<'a> {
             is_reallocated: self.is_reallocated,
         })
     }
+}
+
+/// A refusal alone may mean that the API key has lost its access. MAAS also omits a hidden machine from a list.
+async fn is_hidden(client: &Client, system_id: &str) -> bool {
+    let filter = MachineFilter::new().system_id([system_id]);
+    let listed = client.machines().list_as::<IgnoredAny>(&filter).await;
+    listed.is_ok_and(|machines| machines.is_empty())
 }
 
 /// With the same owner, only a status that cannot follow the earlier one shows a new allocation.

@@ -8,7 +8,7 @@ use maas_client::{
     AllocateOptions, Client, DeployOptions, MachineFilter, NodeStatus, ReleaseOptions,
 };
 use sdk_transport::{Error, ErrorKind, WaitOptions};
-use testbed::Testbed;
+use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::pools_fixture::{PoolsFixture, lab_document};
 use crate::support::profiles_fixture::assert_contains;
@@ -142,6 +142,30 @@ async fn every_wait_allows_for_a_new_owner() {
                 other => panic!("{is_admin} {is_same_user}: {other:?}"),
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn refused_read_is_no_evidence_of_a_release() {
+    for refused in ["*/machines/*", "*/machines/ID/"] {
+        let (testbed, maas) = start("3.5").await;
+        let deploy = DeployOptions::new().wait(true);
+        let system_id = maas.machine(HOST).deploy(&deploy).await.unwrap().system_id;
+        let path = refused.replace("ID", &system_id);
+        let forbidden = FaultKind::Status {
+            status: 403,
+            retry_after: None,
+            body: None,
+        };
+        let refusal = Fault::new("GET", &path, forbidden).after(1);
+        testbed.faults().inject(refusal);
+
+        let machine = maas.machine(&system_id);
+        let error = machine
+            .wait_released(&WaitOptions::new())
+            .await
+            .unwrap_err();
+        assert_eq!(error.kind(), ErrorKind::Forbidden, "{refused}: {error}");
     }
 }
 
