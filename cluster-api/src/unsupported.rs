@@ -3,9 +3,7 @@
 //! A field is an error if the cluster would get the wrong machines or would never start. A field that is only ignored
 //! is a warning that describes the consequence.
 
-use lifecycle_core::spec::{
-    Arch, ClusterDocument, EditEffect, Field, MachineRequirements, is_synchronised,
-};
+use lifecycle_core::spec::{Arch, ClusterDocument, MachineRequirements, is_synchronised};
 use lifecycle_core::{Code, Erase, Finding, ManagedBy, OnNoSpare, Severity, Strategy};
 
 use crate::health_limit::check_health_limits;
@@ -322,28 +320,32 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
 
 /// Rejects the overrides that only Palette can merge. Without them, the nodes would differ from what the document says.
 fn check_overrides(document: &ClusterDocument, findings: &mut Vec<Finding>) {
-    let mut check = |pool: &str, field: &str, text: Option<&str>| {
-        let path = format!("{pool}/{field}");
-        let effect = Field::of_cluster(&path).map(|row| row.effect(ManagedBy::ClusterApi));
-        if let Some(EditEffect::Refused(remedy)) = effect
-            && text.is_some_and(|text| !text.trim().is_empty())
-        {
-            let message = format!("`{field}` is not supported: only Palette merges overrides");
-            let hint = format!("remove `{field}`, and {remedy}");
-            findings.push(Finding::new(Code::Unsupported, path, message).hint(hint));
+    const HEALTH_CHECK: (&str, &str) = (
+        "health_check_override",
+        "use `max_unhealthy`, or edit the exported MachineHealthCheck",
+    );
+    const KUBEADM: (&str, &str) = (
+        "kubeadm_override",
+        "edit the pool's KubeadmConfigTemplate in the exported manifests",
+    );
+
+    let mut check = |pool: &str, (field, hint): (&str, &str), text: Option<&str>| {
+        if text.is_some_and(|text| !text.trim().is_empty()) {
+            let message = format!("`{field}` is ignored: only Palette merges overrides");
+            findings.push(ignored_field_warning(
+                format!("{pool}/{field}"),
+                message,
+                hint,
+            ));
         }
     };
 
     let health_check = document.control_plane.health_check_override.as_deref();
-    check("/control_plane", "health_check_override", health_check);
+    check("/control_plane", HEALTH_CHECK, health_check);
     for (index, pool) in document.workers.iter().enumerate() {
         let path = format!("/workers/{index}");
-        check(
-            &path,
-            "health_check_override",
-            pool.health_check_override.as_deref(),
-        );
-        check(&path, "kubeadm_override", pool.kubeadm_override.as_deref());
+        check(&path, HEALTH_CHECK, pool.health_check_override.as_deref());
+        check(&path, KUBEADM, pool.kubeadm_override.as_deref());
     }
 }
 

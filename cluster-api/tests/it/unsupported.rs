@@ -112,6 +112,9 @@ fn ignored_fields_produce_warnings() {
         ("/workers/0/machines/spread_by", json!("rack-")),
         ("/features", json!({"machine_management": {}})),
         ("/addons", json!([])),
+        ("/control_plane/health_check_override", json!("a: 1\n")),
+        ("/workers/0/health_check_override", json!("a: 1\n")),
+        ("/workers/0/kubeadm_override", json!("a: 1\n")),
     ];
     for (path, value) in warned {
         let found = finding_codes(&[(path, value.clone())]).unwrap();

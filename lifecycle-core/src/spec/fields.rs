@@ -216,10 +216,6 @@ const DOMAIN_IS_FIXED: EditEffect =
     EditEffect::Refused("create a new cluster, because the MAAS provider forbids a new domain");
 const NEEDS_MANIFESTS: EditEffect =
     EditEffect::Refused("list the add-on's Kubernetes manifests in `addons`");
-const NEEDS_MAX_UNHEALTHY: EditEffect =
-    EditEffect::Refused("use `max_unhealthy`, or edit the exported MachineHealthCheck");
-const NEEDS_KUBEADM_TEMPLATE: EditEffect =
-    EditEffect::Refused("edit the pool's KubeadmConfigTemplate in the exported manifests");
 const NEEDS_NAMED_STRATEGY: EditEffect =
     EditEffect::Refused("use `expand_first` or `contract_first` for the control plane");
 
@@ -543,7 +539,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
     )
-    .on_cluster_api(NEEDS_MAX_UNHEALTHY),
+    .on_cluster_api(ONLY_PALETTE),
     // Renaming a pool replaces it.
     field_row("/workers/*/name", CarriedOut, REPLACES_POOL),
     field_row("/workers/*/size", CarriedOut, REPLACES_NOTHING),
@@ -658,13 +654,13 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
     )
-    .on_cluster_api(NEEDS_MAX_UNHEALTHY),
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/workers/*/kubeadm_override",
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
     )
-    .on_cluster_api(NEEDS_KUBEADM_TEMPLATE),
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/addons",
         OnlyRead("Palette installs only the packs of the cluster profile"),

@@ -235,11 +235,15 @@ const CLUSTER_API: SupportTable = &[
     ),
     (
         "POOL/health_check_override",
-        Other("Not supported. Use `max_unhealthy`, or edit the exported MachineHealthCheck."),
+        Other(
+            "Ignored, with a warning. Use `max_unhealthy`, or edit the exported MachineHealthCheck.",
+        ),
     ),
     (
         "/workers/*/kubeadm_override",
-        Other("Not supported. Edit the pool's KubeadmConfigTemplate in the exported manifests."),
+        Other(
+            "Ignored, with a warning. Edit the pool's KubeadmConfigTemplate in the exported manifests.",
+        ),
     ),
     (
         "/time_zone /pause_agent_upgrades /cloud_account/maas_url POOL/annotations",
