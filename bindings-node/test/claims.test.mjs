@@ -110,7 +110,7 @@ async function serve(t, respond) {
 
   return (call, ...options) => {
     const pending = call.start(clients[call.api], ...options);
-    return (['Pages', 'Endless', 'EventStream'].includes(call.result) ? pending[Symbol.asyncIterator]().next() : pending).catch((error) => error);
+    return (['Pages', 'Endless'].includes(call.result) ? pending[Symbol.asyncIterator]().next() : pending).catch((error) => error);
   };
 }
 
@@ -251,7 +251,7 @@ test('every response is a plain object whose accessors are not enumerable', asyn
   const checked = new Set();
   let accessors = 0;
   // `call` returns a `Response`.
-  for (const call of sendingCalls.filter(({ name, result }) => !['Endless', 'EventStream'].includes(result) && !/\.(wait\w*|call)$/.test(name))) {
+  for (const call of sendingCalls.filter(({ name, result }) => result !== 'Endless' && !/\.(wait\w*|call)$/.test(name))) {
     // A call that can decode neither body is skipped.
     for (body of [{ ...item, items: [item] }, [item]]) {
       const response = await run(call, {}, { timeoutMs: 60_000 });

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { inspect } from 'node:util';
 
-import { Endless, maas, palette, testbed } from 'palette-maas';
+import { maas, palette, testbed } from 'palette-maas';
 import { Driver } from 'palette-maas/driver';
 
 const machines = { resource_pool: 'default', min_cpu: 4, min_memory_mib: 8192 };
@@ -33,11 +33,20 @@ before(async () => {
 
 after(() => simulator.stop());
 
+test('a guessed method stays undefined, and a warning names the right one', async () => {
+  for (const [read, advice] of [
+    [() => cluster.upgrade, /updateProfiles/],
+    [() => client.profiles, /clusterProfiles\.list/],
+    [() => driver.plan, /driver\.preview/],
+  ]) {
+    const [[warning], value] = await Promise.all([once(process, 'warning'), read()]);
+    assert.equal(value, undefined);
+    assert.match(warning.message, advice);
+  }
+});
+
 test('guesses lead to the job', async () => {
   for (const [call, advice] of [
-    [() => cluster.upgrade(), /updateProfiles/],
-    [() => client.profiles.list(), /clusterProfiles\.list/],
-    [() => driver.plan(fields), /driver\.preview/],
     [() => cluster.delete({ force: true }), /forceDelete/],
     [() => cluster.updateNodePool('workers', { strategy: 'custom' }), /`updateStrategy`/],
     [() => cluster.updateNodePool('workers', { nonsense: 1 }), /minMemoryMib/],
@@ -80,16 +89,13 @@ test('a printed profile shows unpublished changes, and a secret how to read it',
   assert.match(inspect(await cluster.adminKubeconfig()), /expose\(\)/);
 });
 
-test('awaiting the events gives the stream, or a list if the cluster is being deleted', async () => {
-  const stream = await cluster.followEvents();
-  assert.ok(stream instanceof Endless);
-  for await (const event of stream) {
-    assert.ok(event.message);
-    break;
-  }
+test('awaiting the events of a running cluster warns, and gives a list once it is deleted', async () => {
+  const all = cluster.followEvents().then((events) => events);
+  const [warning] = await once(process, 'warning');
+  assert.match(warning.message, /waits until the cluster is deleted.*for await/);
 
   await cluster.delete();
-  assert.ok((await cluster.followEvents()).length > 0);
+  assert.ok((await all).length > 0);
 });
 
 test('the documented lines compile with the settings of `tsc --init`', () => {
@@ -98,11 +104,14 @@ test('the documented lines compile with the settings of `tsc --init`', () => {
   const blocks = (page) => [...readFileSync(join(source, page), 'utf8').matchAll(/^```js\n(.*?)^```$/gms)].map(([, block]) => block);
   const programs = [...blocks('bindings-node/README.md'), ...blocks('docs/tutorial.md'), blocks('docs/guide/palette-client.md').join('\n')];
   programs.push(`
-    import { type Endless, maas, type Pages, palette } from 'palette-maas';
+    import { maas, type Pages, palette } from 'palette-maas';
     import { Driver } from 'palette-maas/driver';
     const driver = new Driver(new maas.Client(), new palette.Client(), { maasApiKey: process.env.MAAS_API_KEY });
     await driver.preview({ ...(await driver.describe('lab')), description: process.env.DESCRIPTION });
-    export const open = async (): Promise<Endless<palette.Event>> => new palette.Client().cluster('lab').followEvents();
+    const described = await driver.describe('lab');
+    await driver.preview({ ...described, workers: described.workers.map((pool) => ({ ...pool, labels: undefined })) });
+    await driver.preview({ ...(await driver.describeProfile('base')), tags: undefined });
+    export const own: { tags?: string[]; workers: { labels?: Record<string, string> }[] } = described;
     export const pages: Pages<palette.Event> = new palette.Client().cluster('lab').followEvents();
     // @ts-expect-error: a device has no pool.
     console.log((await new maas.Client().nodes.get('abc')).pool.name, (await new maas.Client().machine('abc').get()).pool.name);`);

@@ -75,8 +75,6 @@ function* lostIn(program, then, now, compareResults) {
   // `type Old = New` keeps the old name of a type, so compare it under its new name.
   const aliases = program.getSourceFile(join(dirname(now), 'lifecycle-types.d.ts')).text.matchAll(/^export type (\w+) = ([A-Z]\w+);$/gm);
   const currentNames = new Map(Array.from(aliases, ([, old, current]) => [old, current]));
-  // A subclass can take the place of its base class. `palette-hints.test.mjs` compiles that assignment.
-  currentNames.set('EventStream', 'Pages');
   const text = (type) => checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation).replace(/\w+/g, (name) => currentNames.get(name) ?? name);
   // Classes of both versions are strangers to each other, so names decide first.
   const same = (one, part) => text(one) === text(part) || checker.isTypeAssignableTo(part, one);

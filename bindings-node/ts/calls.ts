@@ -14,7 +14,7 @@ import type { WaitOptions } from './wait.js';
 
 export type { AnyCase } from './any-case.js';
 export type { CallOptions } from './call.js';
-export type { Endless, EventStream, List, Pages } from './list.js';
+export type { Endless, List, Pages } from './list.js';
 export type { Secret } from './secret.js';
 export type { WaitOptions } from './wait.js';
 
@@ -72,7 +72,7 @@ export abstract class Calls {
   }
 
   /** @internal Streams the events of the cluster that this handle identifies. */
-  _events<T>(name: string, given: object, options: () => Options, settings?: CallOptions | null): EventStream<T> {
+  _events<T>(name: string, given: object, options: () => Options, settings?: CallOptions | null): Pages<T> {
     return new EventStream<T>(this.#pageReader(name, given, options, settings), async () => {
       const state = await this._value<string | null>('ClusterHandle.state', {}, {}, settings);
       return state === 'Deleting' || state === 'Deleted';

@@ -14,7 +14,6 @@ import type {
   AddonProfile, ClusterDocument as ClusterFields, ClusterProfile, DocumentKind, GatewayDocument as GatewayFields, PackOverride,
   PoolsDocument as PoolsFields, Problem, ProfileDocument as ProfileFields, WorkerPoolDocument,
 } from './lifecycle-types.js';
-import { DESCRIPTIVE_FIELDS } from './lifecycle-types.js';
 import { documentText, lifecycle, readDocument, writeDocument } from './native.js';
 import type { OperationOptions } from './operation-options.js';
 import { plain } from './plain-data.js';
@@ -79,8 +78,25 @@ export function copied<Document extends object>(document: Document, copy: Docume
 /** A profile of a cluster in which a pack with a `patch` needs no `values`. */
 export type WithPatches<Profile> = Omit<Profile, 'packs'> & { packs?: (Omit<PackOverride, 'values'> & { values?: string })[] };
 
+/** The fields that only describe. Omitting any other field by accident could remove nodes or select other machines. */
+export type DescriptiveField = 'annotations' | 'description' | 'display_name' | 'labels' | 'tags' | 'time_zone';
+
+const DESCRIPTIVE_FIELDS: readonly string[] = ['annotations', 'description', 'display_name', 'labels', 'tags', 'time_zone'] satisfies DescriptiveField[];
+
+/** A document as methods accept it: `undefined` in a descriptive field means that the field is omitted. */
+export type WithUndefined<Fields> = Fields extends (infer Item)[] ? WithUndefined<Item>[] : {
+  [Name in keyof Fields]: Name extends DescriptiveField ? Fields[Name] | undefined
+    : Name extends 'control_plane' | 'workers' | 'variables' ? WithUndefined<NonNullable<Fields[Name]>> : Fields[Name];
+};
+
+/** The fields of a gateway document, as methods accept them. */
+export type GatewayInput = WithUndefined<GatewayFields>;
+
+/** The fields of a profile document, as methods accept them. */
+export type ProfileInput = WithUndefined<ProfileFields>;
+
 /** The fields of a cluster document, as methods accept them. */
-export interface ClusterInput extends Omit<ClusterFields, 'cluster_profile' | 'addon_profiles'> {
+export interface ClusterInput extends Omit<WithUndefined<ClusterFields>, 'cluster_profile' | 'addon_profiles'> {
   /** The cluster profile, with this cluster's overrides. */
   cluster_profile?: WithPatches<ClusterProfile> | null;
   /** The add-on profiles to attach and configure. */

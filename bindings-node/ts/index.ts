@@ -5,7 +5,7 @@ import './external.js';
 export * from './error.js';
 export type { CallOptions } from './call.js';
 export { type Logger, type LogRecord, setLogger } from './log.js';
-export { Endless, EventStream, List, Pages } from './list.js';
+export { Endless, List, Pages } from './list.js';
 export { ANY } from './plain-data.js';
 export type { AnyCall } from './maas.js';
 export { type Fields, Response, ResponseLog, type ResponseMeta } from './response.js';

@@ -450,7 +450,7 @@ export interface ClusterDocument {
   /** Size, machine constraints and update settings of the control plane. */
   control_plane: ControlPlaneDocument;
   /** Free-text description of the cluster. */
-  description?: string | null | undefined;
+  description?: string | null;
   /** MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created. */
   domain: string;
   /** Palette management features: OS patching, scans and backups. All of the features are disabled by default. */
@@ -502,12 +502,12 @@ export interface ClusterDocument {
   /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
   /** Palette tags for the cluster, each either `key:value` or a single word. Default: none. */
-  tags?: string[] | undefined;
+  tags?: string[];
   /**
    * IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
    * field, Palette keeps its value.
    */
-  time_zone?: string | null | undefined;
+  time_zone?: string | null;
   /**
    * Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
    * pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
@@ -750,7 +750,7 @@ export interface ControlPlaneDocument {
    * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
    * you omit this field, Palette keeps its annotations.
    */
-  annotations?: Record<string, string> | null | undefined;
+  annotations?: Record<string, string> | null;
   /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**
@@ -772,7 +772,7 @@ export interface ControlPlaneDocument {
    */
   in_memory?: boolean;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
-  labels?: Record<string, string> | undefined;
+  labels?: Record<string, string>;
   /** Constraints for allocating the pool's MAAS machines. */
   machines: MachineRequirements;
   /**
@@ -1417,7 +1417,7 @@ export interface ForceDelete {
  */
 export interface GatewayDocument {
   /** Free-text description of the gateway. */
-  description?: string | null | undefined;
+  description?: string | null;
   /** MAAS DNS domain of the gateway's machines. */
   domain: string;
   /** Private registry that hosts the container images for installing the gateway. Default: Palette's registry. */
@@ -2902,7 +2902,7 @@ export interface ProfileChange {
  */
 export interface ProfileDocument {
   /** Free-text description of the profile. */
-  description?: string | null | undefined;
+  description?: string | null;
   /** Name of the cluster profile. */
   name: string;
   /** The profile's packs, from the lowest layer to the highest. */
@@ -2912,7 +2912,7 @@ export interface ProfileDocument {
   /** Scope that owns the profile. A `system` profile is read-only. Default: `project`. */
   scope?: ProfileScope | null;
   /** Tags of the profile, each written as `key:value` or `key`. Default: none. */
-  tags?: string[] | undefined;
+  tags?: string[];
   /** The layers that the profile provides. Default: `cluster`. */
   type?: ProfileType;
   /** Variables that each cluster can set. Pack values refer to one as `{{ .spectro.var.NAME }}`. Default: none. */
@@ -3768,9 +3768,9 @@ export interface VariableDefinition {
   /** Value for clusters that set none. With `options`, it is the label or the value of one option. */
   default_value?: string | null;
   /** Free-text description of the variable. */
-  description?: string | null | undefined;
+  description?: string | null;
   /** Label in the Palette UI. Default: the variable's name. */
-  display_name?: string | null | undefined;
+  display_name?: string | null;
   /**
    * Format of the value: `string`, `number`, `boolean`, `ipv4`, `ipv4cidr`, `ipv6`, `version` or `base64`. Default:
    * `string`.
@@ -3837,7 +3837,7 @@ export interface WorkerPoolDocument {
    * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
    * you omit this field, Palette keeps its annotations.
    */
-  annotations?: Record<string, string> | null | undefined;
+  annotations?: Record<string, string> | null;
   /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**
@@ -3865,7 +3865,7 @@ export interface WorkerPoolDocument {
    */
   kubeadm_override?: string | null;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
-  labels?: Record<string, string> | undefined;
+  labels?: Record<string, string>;
   /** Constraints for allocating the pool's MAAS machines. */
   machines: MachineRequirements;
   /**
@@ -3985,9 +3985,6 @@ export type RepairedServers = RepairedMachines;
 
 /** @hidden */
 export type SilentServer = UnhealthyMachine;
-
-/** @internal The fields of documents in which `undefined` means omitted. */
-export const DESCRIPTIVE_FIELDS = ['annotations', 'description', 'display_name', 'labels', 'tags', 'time_zone'];
 
 /** @internal Types that have a text representation, and the fields that contain such types. */
 export const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {

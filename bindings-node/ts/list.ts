@@ -181,37 +181,23 @@ export class Endless<T> implements AsyncIterable<T> {
   }
 }
 
-/**
- * The events of a cluster, until it is deleted. Read them with `for await`.
- *
- * Awaiting gives an {@link Endless} stream, so an async function can return it. Only if the cluster is already being
- * deleted does awaiting give a list instead, once the cluster is gone.
- */
+/** @internal The events of a cluster. Awaiting collects them until the cluster is gone, and warns if it is not being deleted. */
 export class EventStream<T> extends Pages<T> {
   readonly #isEnding: () => Promise<boolean>;
 
-  /** @internal */
   constructor(ask: Ask<T>, isEnding: () => Promise<boolean>) {
     super(ask);
     this.#isEnding = isEnding;
   }
 
-  /** Handles the stream, as `Promise.then` does. */
-  override then<A = Endless<T> & List<T>, B = never>(
-    fulfilled?: ((value: Endless<T> & List<T>) => A | PromiseLike<A>) | null,
-    rejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
-  ): Promise<A | B> {
-    return this._begin().then(fulfilled, rejected);
-  }
-
-  /** @internal */
-  override [inspect.custom](): string {
-    return 'EventStream { read it with `for await` }';
-  }
-
-  /** @internal */
-  override async _begin(): Promise<Endless<T> & List<T>> {
-    return ((await this.#isEnding()) ? await super._begin() : new Endless<T>(this)) as Endless<T> & List<T>;
+  override async _begin(): Promise<List<T>> {
+    const message = '`followEvents()` was awaited or returned from an async function, so it waits until the cluster is deleted';
+    this.#isEnding().then((isEnding) => {
+      if (!isEnding) process.emitWarning(`${message}; read it with \`for await\`, or await \`events()\` for the events so far`, 'PaletteMaasWarning');
+    }, () => {
+      // The stream itself reports the failure.
+    });
+    return super._begin();
   }
 }
 

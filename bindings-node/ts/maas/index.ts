@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-export type { AnyCase, CallOptions, Endless, EventStream, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
+export type { AnyCase, CallOptions, Endless, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
 export * from './api_key.js';
 export * from './bcache.js';
 export * from './block_device.js';

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type AnyCase, type CallOptions, Calls, type EventStream, type List, type Many, type Pages, type Secret, type WaitOptions, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, type Secret, type WaitOptions, definite, named } from '../calls.js';
 import type { AttachedProfile, ClusterDefinitionOptions, PackUpdatesOptions } from './attached_profile.js';
 import type { Backup, BackupRequest, Backups, Restore, RestoreOptions, Restores } from './backup.js';
 import type { NodeCertificates } from './certificate.js';
@@ -687,7 +687,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws If a request fails, the stream yields the error and ends.
    */
-  followEvents(call?: CallOptions): EventStream<Event> {
+  followEvents(call?: CallOptions): Pages<Event> {
     return this._events('ClusterHandle.follow_events', {}, () => ({}), call);
   }
 

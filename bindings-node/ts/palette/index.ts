@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-export type { AnyCase, CallOptions, Endless, EventStream, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
+export type { AnyCase, CallOptions, Endless, List, Many, Pages, Secret, WaitOptions } from '../calls.js';
 export * from './alert.js';
 export * from './api_key.js';
 export * from './attached_profile.js';

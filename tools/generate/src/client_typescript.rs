@@ -40,7 +40,6 @@ const RUNTIME_TYPES: &[&str] = &[
     "AnyCase",
     "CallOptions",
     "Endless",
-    "EventStream",
     "List",
     "Many",
     "Pages",
@@ -681,7 +680,7 @@ impl<'a> File<'a> {
                 let inner = self.type_expression(inner, Direction::Response);
                 let (kind, method) = match call.function {
                     // This stream was released with the type `Pages`.
-                    "follow_events" => ("EventStream", "_events"),
+                    "follow_events" => ("Pages", "_events"),
                     _ => ("Endless", "_endless"),
                 };
                 (format!("{}<{inner}>", self.import_name(kind)), method)

@@ -82,7 +82,6 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             }
             shape => format!("export type {name} = {};\n", type_expression(shape, "")),
         };
-        let declared = allow_undefined_in_descriptive_fields(name, declared);
         let save = if SAVABLE_TYPES.contains(&name.as_str()) {
             SAVE_METHOD
         } else {
@@ -115,37 +114,7 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             "\n/** @hidden */\nexport type {former} = {current};\n"
         ));
     }
-    text += &format!(
-        "\n/** @internal The fields of documents in which `undefined` means omitted. */\nexport const DESCRIPTIVE_FIELDS = ['{}'];\n",
-        DESCRIPTIVE_FIELDS.join("', '")
-    );
     text + &printable_types_table(&definitions)
-}
-
-/// These fields only describe. Omitting any other field by accident could remove nodes or select other machines.
-const DESCRIPTIVE_FIELDS: [&str; 6] = [
-    "annotations",
-    "description",
-    "display_name",
-    "labels",
-    "tags",
-    "time_zone",
-];
-
-fn allow_undefined_in_descriptive_fields(type_name: &str, declared: String) -> String {
-    if !type_name.ends_with("Document") && type_name != "VariableDefinition" {
-        return declared;
-    }
-    let lines =
-        declared
-            .split_inclusive('\n')
-            .map(|line| match line.trim_start().split_once("?: ") {
-                Some((name, _)) if DESCRIPTIVE_FIELDS.contains(&name) => {
-                    line.replace(";\n", " | undefined;\n")
-                }
-                _ => line.to_owned(),
-            });
-    lines.collect()
 }
 
 /// Generates the table of types that have a `toString` method, and of the fields that contain those types.
