@@ -2,6 +2,7 @@
 # Runs all benchmarks, on the build that an installation from source gives. Only the engine's use the release profile.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+command -v valgrind >/dev/null || { echo 'Valgrind is missing: install it, because it counts the instructions' >&2; exit 2; }
 root=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

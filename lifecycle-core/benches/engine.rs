@@ -1,5 +1,5 @@
 //! The benchmarks of §4 of the specification. Prints each time next to its target. Asserts the large fleet's memory
-//! use, and that doubling the fleet takes at most 2.3 times as long in the same run. `languages` measures B10's ratios.
+//! use, and that doubling the fleet takes at most 2.3 times the instructions. `languages` measures B10's ratios.
 //!
 //! Each row runs in its own process, so that heap state from other rows has no effect. `cargo bench --bench engine --
 //! B1 B7` runs only those rows.
@@ -12,8 +12,8 @@ use std::process::{Command, ExitCode};
 use std::time::Duration;
 
 use lifecycle_core::{
-    ManagedBy, NetworkInput, PreviewOptions, RolloutOptions, World, canonical_json, decide,
-    plan_network, plan_rollout, preview,
+    ManagedBy, PreviewOptions, RolloutOptions, World, canonical_json, decide, plan_network,
+    plan_rollout, preview,
 };
 
 const MAX_GROWTH_FACTOR: f64 = 2.3;
@@ -23,7 +23,7 @@ const MAX_MEMORY_MIB: f64 = 150.0;
 /// A benchmark's name and function. The function returns `false` if a limit is exceeded.
 type Benchmark = (&'static str, fn() -> bool);
 
-const BENCHMARKS: [Benchmark; 21] = [
+const BENCHMARKS: [Benchmark; 18] = [
     ("B3", bench_large_fleet),
     ("B1", || {
         let w = worlds::converged_fleet(1000);
@@ -60,96 +60,94 @@ const BENCHMARKS: [Benchmark; 21] = [
     ("growth-plan-palette", || {
         check_plan_growth(ManagedBy::Palette)
     }),
-    ("growth-converged", || {
-        check_growth("converged", 5000, worlds::converged_fleet, run_decide)
+    ("growth-converged", || GROWTH[0].check()),
+    ("growth-rolling", || GROWTH[1].check()),
+    ("growth-short", || GROWTH[2].check()),
+    ("growth-pool", || GROWTH[3].check()),
+    ("growth-pool-short", || GROWTH[4].check()),
+    ("growth-selection", || GROWTH[5].check()),
+    ("growth-ranges", || GROWTH[6].check()),
+];
+
+/// The first argument of the process whose instructions are counted. The shape, the size and the number of runs follow.
+const COUNTED_RUN: &str = "counted-run";
+
+/// A computation whose cost must grow about linearly.
+///
+/// A CPU cache holds a greater share of the smaller input, so the growth of the time depends on the host and is only
+/// printed. The limit applies to the instructions.
+struct Growth {
+    shape: &'static str,
+    size: u32,
+    limit: f64,
+    /// Builds the input of a size, and returns the computation.
+    prepare: fn(u32) -> Box<dyn Fn()>,
+}
+
+const GROWTH: [Growth; 7] = [
+    Growth::new("converged", 5000, |n| {
+        decision(worlds::converged_fleet(n as usize))
     }),
-    ("growth-rolling", || {
-        check_growth(
-            "every cluster rolling",
-            5000,
-            worlds::updating_fleet,
-            run_decide,
-        )
+    Growth::new("every cluster rolling", 5000, |n| {
+        decision(worlds::updating_fleet(n as usize))
     }),
-    ("growth-short", || {
-        check_growth(
-            "rolling, no spare",
-            5000,
-            worlds::fleet_without_spares,
-            run_decide,
-        )
+    Growth::new("rolling, no spare", 5000, |n| {
+        decision(worlds::fleet_without_spares(n as usize))
     }),
-    ("growth-pool-cached", || POOL.print_growth()),
-    ("growth-pool", || POOL.check_growth()),
-    ("growth-pool-short-cached", || SHORT_POOL.print_growth()),
-    ("growth-pool-short", || SHORT_POOL.check_growth()),
-    ("growth-selection-cached", || SELECTION.print_growth()),
-    ("growth-selection", || SELECTION.check_growth()),
-    ("growth-ranges", || {
-        let ranges = |n: usize| worlds::network_with_ranges(u32::try_from(n).unwrap());
-        let sweep = |i: &NetworkInput| drop(plan_network(i));
-        check_growth("ranges", 50_000, ranges, sweep)
+    Growth::new("one huge pool", 60_000, |n| decision(worlds::huge_pool(n))),
+    Growth::new("one huge pool, short", 60_000, |n| {
+        decision(worlds::huge_pool_with_shortage(n))
+    }),
+    Growth {
+        limit: MAX_SELECTION_GROWTH_FACTOR,
+        ..Growth::new("selection", 20_000, |n| {
+            decision(worlds::machine_selection_world(4 * n as usize, n as usize))
+        })
+    },
+    Growth::new("ranges", 50_000, |n| {
+        let ranges = worlds::network_with_ranges(n);
+        Box::new(move || drop(plan_network(&ranges)))
     }),
 ];
 
-/// A decision that spends much of its time on cache misses.
-///
-/// At `size`, a large CPU cache holds a greater share of the smaller world, so the growth factor depends on the host and
-/// is only printed. The limit is asserted at four times that size, where the time per item has levelled off.
-struct MemoryBoundDecision {
-    shape: &'static str,
-    size: usize,
-    limit: f64,
-    make: fn(usize) -> World,
+fn decision(world: World) -> Box<dyn Fn()> {
+    // A fleet above the size limits gets an empty decision, which would pass any limit.
+    Box::new(move || assert!(!decide(&world).status.clusters.is_empty()))
 }
 
-const POOL: MemoryBoundDecision = MemoryBoundDecision {
-    shape: "one huge pool",
-    size: 60_000,
-    limit: MAX_GROWTH_FACTOR,
-    make: |n| worlds::huge_pool(u32::try_from(n).unwrap()),
-};
-
-const SHORT_POOL: MemoryBoundDecision = MemoryBoundDecision {
-    shape: "one huge pool, short",
-    make: |n| worlds::huge_pool_with_shortage(u32::try_from(n).unwrap()),
-    ..POOL
-};
-
-const SELECTION: MemoryBoundDecision = MemoryBoundDecision {
-    shape: "selection",
-    size: 20_000,
-    limit: MAX_SELECTION_GROWTH_FACTOR,
-    make: |n| worlds::machine_selection_world(4 * n, n),
-};
-
-impl MemoryBoundDecision {
-    fn print_growth(&self) -> bool {
-        let Self {
+impl Growth {
+    const fn new(shape: &'static str, size: u32, prepare: fn(u32) -> Box<dyn Fn()>) -> Self {
+        Self {
             shape,
             size,
-            limit,
-            make,
-        } = *self;
-        let factor = growth_factor(limit, size, make, run_decide);
-        println!(
-            "     {shape:<45} {:>9}      ×{factor:.2}, target ×{limit}{}",
-            format!("{size} ×2"),
-            if factor <= limit { "" } else { "   missed" }
-        );
-        true
+            limit: MAX_GROWTH_FACTOR,
+            prepare,
+        }
     }
 
-    fn check_growth(&self) -> bool {
-        let make = |n| {
-            let mut world = (self.make)(n);
-            // These worlds exceed the default limits.
-            world.policy.limits.nodes = u32::MAX;
-            world.policy.limits.machines = u32::MAX;
-            assert!(!decide(&world).actions.is_empty(), "nothing was planned");
-            world
-        };
-        check_growth_at_most(self.limit, self.shape, 4 * self.size, make, run_decide)
+    /// Returns whether twice the size stays within the limit.
+    fn check(&self) -> bool {
+        let Self { shape, limit, .. } = *self;
+        let sizes = [self.size, 2 * self.size];
+        let [small, large] = sizes.map(self.prepare);
+        let time = measure::run_time_ratio(Duration::from_millis(150), small, large);
+        let [small, large] = sizes.map(|size| self.count_instructions(size) as f64);
+        let instructions = large / small;
+
+        let ok = instructions <= limit;
+        println!(
+            "     {shape:<45} {:>9}      time ×{time:.2}, instructions ×{instructions:.2}, at most ×{limit}{}",
+            format!("{} ×2", self.size),
+            if ok { "" } else { "   OVER LIMIT" }
+        );
+        ok
+    }
+
+    /// Subtracts the instructions of a process that only builds the input.
+    fn count_instructions(&self, size: u32) -> u64 {
+        let count =
+            |runs| measure::count_instructions(&[COUNTED_RUN, self.shape, &size.to_string(), runs]);
+        count("1") - count("0")
     }
 }
 
@@ -189,35 +187,6 @@ fn bench_json_decide() -> bool {
         let w: World = serde_json::from_str(&text).unwrap();
         drop(canonical_json(&decide(&w)).unwrap());
     })
-}
-
-fn check_growth<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
-    check_growth_at_most(MAX_GROWTH_FACTOR, shape, n, make, run)
-}
-
-/// Returns the ratio of the times for sizes `2 * n` and `n`.
-fn growth_factor<T>(limit: f64, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> f64 {
-    let (small, large) = (make(n), make(2 * n));
-    let least = Duration::from_millis(150);
-    measure::run_time_ratio(limit, least, || run(&small), || run(&large))
-}
-
-/// Checks the growth factor. Both sizes must exceed the CPU caches, so that cache misses do not look like growth.
-fn check_growth_at_most<T>(
-    limit: f64,
-    shape: &str,
-    n: usize,
-    make: impl Fn(usize) -> T,
-    run: impl Fn(&T),
-) -> bool {
-    let factor = growth_factor(limit, n, make, run);
-    let ok = factor <= limit;
-    println!(
-        "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{limit}{}",
-        format!("{n} ×2"),
-        if ok { "" } else { "   OVER LIMIT" }
-    );
-    ok
 }
 
 /// Plans a rollout of 500 and of 5,000 nodes, one node at a time.
@@ -280,6 +249,15 @@ fn main() -> ExitCode {
         .skip(1)
         .filter(|a| !a.starts_with('-'))
         .collect();
+    if let [mode, shape, size, runs] = named.as_slice()
+        && mode == COUNTED_RUN
+    {
+        let growth = GROWTH.iter().find(|growth| growth.shape == shape).unwrap();
+        let run = (growth.prepare)(size.parse().unwrap());
+        (0..runs.parse::<u32>().unwrap()).for_each(|_| run());
+        return ExitCode::SUCCESS;
+    }
+
     let failed: Vec<&str> = if let [one] = named.as_slice() {
         let mut rows = BENCHMARKS.iter().filter(|(name, _)| name == one);
         rows.find(|(_, run)| !run())

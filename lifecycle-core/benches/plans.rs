@@ -35,7 +35,7 @@ fn deletion_plan(cluster: &ClusterSpec) -> impl FnMut() + use<> {
 /// Returns whether the ratio meets its target.
 fn check_time_ratio(shape: &str, [first, second]: [impl FnMut(); 2], target: f64) -> bool {
     let least = Duration::from_millis(100);
-    let [first, second] = measure::best_pair_seconds(target, least, first, second);
+    let [first, second] = measure::best_pair_seconds(least, first, second);
     let ratio = second / first;
     let verdict = if ratio <= target { "" } else { "   missed" };
     println!("{shape:<48} {first:>7.3} s {second:>7.3} s   ×{ratio:.1}, target ×{target}{verdict}");

@@ -19,12 +19,7 @@ const MIN_ROUND_TIME: Duration = Duration::from_millis(60);
 
 fn assert_subquadratic<T>(name: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) {
     let (small, large) = (make(n), make(4 * n));
-    let factor = measure::run_time_ratio(
-        MAX_GROWTH_FACTOR,
-        MIN_ROUND_TIME,
-        || run(&small),
-        || run(&large),
-    );
+    let factor = measure::run_time_ratio(MIN_ROUND_TIME, || run(&small), || run(&large));
     println!("{name:<30} {n:>6} ×4: ×{factor:.2}");
     assert!(
         factor <= MAX_GROWTH_FACTOR,
