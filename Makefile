@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs doctests doc-links manual site live prove explore bench packages image licences clean
+.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs doctests doc-links manual site live prove explore mutants bench packages image licences clean
 
 share_test_build = demo lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility doctests doc-links
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
@@ -84,7 +84,7 @@ compatibility: ## Run the last release's Python and Node.js tests and examples a
 	bash bindings-node/test.sh --install
 	target/python/venv/bin/python -B tests/compatibility/run.py $(RELEASE)
 
-bench: ## Run the benchmarks and compare the results with their targets.
+bench: ## Run the benchmarks and compare the results with their targets. Needs Valgrind.
 	bash tools/bench.sh
 
 # If only some of the variables are set, the program runs and reports which are missing.
@@ -115,6 +115,9 @@ prove: ## Run the long tests with fixed seeds: exhaustive searches, soak tests, 
 explore: ## Run the random fleets and the whole-system simulation with fresh seeds.
 	cargo test --locked --release -p lifecycle-core --test it -- fleets:: large_pools::
 	SEEDS=fresh $(simulation) random_histories
+
+mutants: ## Check that the engine's quick tests catch a sample of its mutants. Set SEED, COUNT or MATCH. Needs cargo-mutants.
+	bash tools/mutants.sh
 
 cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or later; the first build takes 11 minutes of CPU time.
 	tests/management-cluster/management-cluster build
