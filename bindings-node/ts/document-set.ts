@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import {
-  ClusterDocument, type ClusterInput, GatewayDocument, type GatewayInput, PoolsDocument, ProfileDocument, type ProfileInput, withSource, Written, written,
+  ClusterDocument, type ClusterInput, GatewayDocument, type GatewayDocumentInput, PoolsDocument, ProfileDocument, type ProfileDocumentInput, withSource, Written, written,
 } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
@@ -22,7 +22,7 @@ import { withTimeLimit } from './time-limit.js';
 export type AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument;
 
 /** A document of any kind, or a plain object with its fields. */
-export type DocumentInput = ClusterInput | GatewayInput | PoolsFields | ProfileInput;
+export type DocumentInput = ClusterInput | GatewayDocumentInput | PoolsFields | ProfileDocumentInput;
 
 /** The path of a file or directory, or a document. */
 export type DocumentSource = string | URL | DocumentInput;

@@ -90,10 +90,10 @@ export type WithUndefined<Fields> = Fields extends (infer Item)[] ? WithUndefine
 };
 
 /** The fields of a gateway document, as methods accept them. */
-export type GatewayInput = WithUndefined<GatewayFields>;
+export type GatewayDocumentInput = WithUndefined<GatewayFields>;
 
 /** The fields of a profile document, as methods accept them. */
-export type ProfileInput = WithUndefined<ProfileFields>;
+export type ProfileDocumentInput = WithUndefined<ProfileFields>;
 
 /** The fields of a cluster document, as methods accept them. */
 export interface ClusterInput extends Omit<WithUndefined<ClusterFields>, 'cluster_profile' | 'addon_profiles'> {

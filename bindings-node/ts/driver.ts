@@ -6,7 +6,7 @@ import { withSnakeCase } from './any-case.js';
 import { open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
-import { ClusterDocument, type ClusterInput, GatewayDocument, type GatewayInput, kindOf, ProfileDocument, type ProfileInput, targetOf, written } from './documents.js';
+import { ClusterDocument, type ClusterInput, GatewayDocument, type GatewayDocumentInput, kindOf, ProfileDocument, type ProfileDocumentInput, targetOf, written } from './documents.js';
 import { runQuery, watchClients } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type {
@@ -29,7 +29,7 @@ import { Secret } from './secret.js';
 import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf, setOf } from './service.js';
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
-export { ClusterDocument, type ClusterInput, type DescriptiveField, GatewayDocument, type GatewayInput, ProfileDocument, type ProfileInput, type WithPatches, type WithUndefined, Written } from './documents.js';
+export { ClusterDocument, type ClusterInput, type DescriptiveField, GatewayDocument, type GatewayDocumentInput, ProfileDocument, type ProfileDocumentInput, type WithPatches, type WithUndefined, Written } from './documents.js';
 export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, UpdateOptions } from './operation-options.js';
 export { Operation, OperationStopped } from './operation.js';
 export type { DocumentCheck, DocumentKind, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
@@ -266,8 +266,8 @@ export class Driver {
    * error only if it prevents the update. With Cluster API, checks that need the management cluster are skipped if it
    * is unreachable.
    */
-  check(document: ClusterInput | GatewayInput | ProfileInput, options?: OperationOptions): Promise<Preflight>;
-  async check(document: ClusterInput | GatewayInput | ProfileInput | DocumentSet, options?: OperationOptions): Promise<Preflight | SetCheck> {
+  check(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput, options?: OperationOptions): Promise<Preflight>;
+  async check(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<Preflight | SetCheck> {
     if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', setArgument(document), options);
     return this.#ask('check', 'Preflight', written(document), options);
   }
@@ -285,15 +285,15 @@ export class Driver {
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
   preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
   /** Returns what applying a profile document would publish, without changing anything. */
-  preview(document: ProfileInput, options?: OperationOptions): Promise<ProfilePreview>;
+  preview(document: ProfileDocumentInput, options?: OperationOptions): Promise<ProfilePreview>;
   /**
    * Returns the plan for {@link Driver.apply}, without changing anything.
    *
    * Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
    * approval. `blockers` lists the problems that would prevent the operation.
    */
-  preview(document: ClusterInput | GatewayInput, options?: OperationOptions): Promise<ClusterPreview>;
-  async preview(document: ClusterInput | GatewayInput | ProfileInput | DocumentSet, options?: OperationOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
+  preview(document: ClusterInput | GatewayDocumentInput, options?: OperationOptions): Promise<ClusterPreview>;
+  async preview(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
     if (document instanceof DocumentSet) {
       const asked = setPreviewArgument(document, options);
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
@@ -312,29 +312,29 @@ export class Driver {
   }
 
   /** Exports an installed gateway as a document, which refers to environment variables for its secrets. */
-  async describeGateway(gateway: string | GatewayInput | Gateway, options?: OperationOptions): Promise<GatewayDocument> {
+  async describeGateway(gateway: string | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<GatewayDocument> {
     return GatewayDocument._of(await this.#ask('describe_gateway', 'GatewayDocument', targetOf(gateway), options));
   }
 
   /** Exports a cluster profile, such as `'base@1.2.0'`, as a document. Without a version, exports the highest. */
-  async describeProfile(profile: string | ProfileInput, options?: OperationOptions): Promise<ProfileDocument> {
+  async describeProfile(profile: string | ProfileDocumentInput, options?: OperationOptions): Promise<ProfileDocument> {
     return new ProfileDocument(await this.#ask('describe_profile', 'ProfileDocument', targetOf(profile), options));
   }
 
   /** Exports the version of a cluster profile that a document names. */
-  describe(profile: ProfileInput, options?: OperationOptions): Promise<ProfileDocument>;
+  describe(profile: ProfileDocumentInput, options?: OperationOptions): Promise<ProfileDocument>;
   /** Exports a gateway. To pass its name, use {@link Driver.describeGateway}. */
-  describe(gateway: GatewayInput | Gateway, options?: OperationOptions): Promise<GatewayDocument>;
+  describe(gateway: GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<GatewayDocument>;
   /**
    * Exports a running cluster as a document. Applying the document changes nothing. Use `toYaml()` to save it.
    *
    * With `patches`, pack overrides have a `patch` in place of `values` wherever it gives the same result.
    */
   describe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
-  async describe(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway | ProfileInput, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | GatewayDocument | ProfileDocument> {
+  async describe(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | GatewayDocument | ProfileDocument> {
     const { patches, ...others } = optionsOf(options);
-    if (kindOf(cluster) === 'profile') return this.describeProfile(cluster as ProfileInput, others);
-    if (kindOf(cluster) === 'gateway') return this.describeGateway(cluster as GatewayInput, others);
+    if (kindOf(cluster) === 'profile') return this.describeProfile(cluster as ProfileDocumentInput, others);
+    if (kindOf(cluster) === 'gateway') return this.describeGateway(cluster as GatewayDocumentInput, others);
     return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', targetOf(cluster), others));
   }
 
@@ -358,12 +358,12 @@ export class Driver {
   }
 
   /** Returns the current nodes of a cluster. */
-  async nodes(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway, options?: OperationOptions): Promise<ObservedNode[]> {
+  async nodes(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<ObservedNode[]> {
     return (await this.status(cluster, options)).nodes;
   }
 
   /** Returns the current state of a cluster, with its nodes and machines. */
-  async status(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway, options?: OperationOptions): Promise<Status> {
+  async status(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<Status> {
     return this.#ask('status', 'Status', targetOf(cluster), options);
   }
 
@@ -390,12 +390,12 @@ export class Driver {
    */
   apply(documents: DocumentSet, options?: SetApplyOptions): Operation<SetOutcome>;
   /** Creates or edits one version of a cluster profile, and publishes it. Fails if it would edit a version in use. */
-  apply(document: ProfileInput, options?: OperationLimits): Operation<AppliedProfile>;
+  apply(document: ProfileDocumentInput, options?: OperationLimits): Operation<AppliedProfile>;
   /**
    * Installs a gateway, or updates it to match the document. An update can grow the gateway from one node to three.
    * Replacing the gateway's nodes requires `approveRepave`.
    */
-  apply(document: GatewayInput, apply?: GatewayApplyOptions, options?: OperationOptions): Operation<InstalledGateway>;
+  apply(document: GatewayDocumentInput, apply?: GatewayApplyOptions, options?: OperationOptions): Operation<InstalledGateway>;
   /**
    * Creates or updates the cluster to match the document, or resumes an interrupted run.
    *
@@ -410,7 +410,7 @@ export class Driver {
    */
   apply(document: ClusterInput, apply?: ApplyOptions, options?: OperationOptions): Operation<AppliedCluster>;
   apply(
-    document: ClusterInput | GatewayInput | ProfileInput | DocumentSet, apply: GatewayApplyOptions | SetApplyOptions = {}, options?: OperationOptions,
+    document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, apply: GatewayApplyOptions | SetApplyOptions = {}, options?: OperationOptions,
   ): Operation<AppliedCluster> | Operation<InstalledGateway> | Operation<AppliedProfile> | Operation<SetOutcome> {
     if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [apply, options]);
     const kind = kindOf(document);
@@ -451,27 +451,27 @@ export class Driver {
   }
 
   /** Deletes one version of a cluster profile, given by its document or as `'base@1.2.0'`. Fails if clusters use it. */
-  deleteProfile(profile: string | ProfileInput, options?: OperationLimits): Operation<DeletedProfile> {
+  deleteProfile(profile: string | ProfileDocumentInput, options?: OperationLimits): Operation<DeletedProfile> {
     return new Operation(this.#native, 'delete_profile', 'DeletedProfile', () => ({ given: targetOf(profile), options, known: LIMITS }));
   }
 
   /** Deletes the existing resources of a set, in reverse order. If any deletion is blocked, nothing is changed. */
   delete(documents: DocumentSet, options?: SetLimits): Operation<SetOutcome>;
   /** Deletes the version of a cluster profile that a document names. */
-  delete(profile: ProfileInput, options?: OperationLimits): Operation<DeletedProfile>;
+  delete(profile: ProfileDocumentInput, options?: OperationLimits): Operation<DeletedProfile>;
   /**
    * Deletes a cluster, given by name or document, and the cloud account that was created for it.
    *
    * Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
    * provisioning; use {@link Driver.abort} in that case.
    */
-  delete(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway, options?: OperationLimits): Operation<DeletedCluster>;
+  delete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway, options?: OperationLimits): Operation<DeletedCluster>;
   delete(
-    cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway | ProfileInput | DocumentSet, limits?: OperationLimits | SetLimits,
+    cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput | DocumentSet, limits?: OperationLimits | SetLimits,
   ): Operation<DeletedCluster> | Operation<DeletedProfile> | Operation<SetOutcome> {
     if (cluster instanceof DocumentSet) return startSetOperation(this.#native, 'delete', cluster, [limits]);
     const options = limits as OperationLimits | undefined;
-    if (kindOf(cluster) === 'profile') return this.deleteProfile(cluster as ProfileInput, options);
+    if (kindOf(cluster) === 'profile') return this.deleteProfile(cluster as ProfileDocumentInput, options);
     return new Operation<DeletedCluster>(this.#native, 'delete', 'DeletedCluster', () => ({ given: targetOf(cluster), options, known: LIMITS }));
   }
 
@@ -483,8 +483,8 @@ export class Driver {
    * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
-  previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway | ProfileInput, options?: OperationOptions): Promise<DeletionPreview>;
-  async previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayInput | Gateway | ProfileInput | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
+  previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput, options?: OperationOptions): Promise<DeletionPreview>;
+  async previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
     if (cluster instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', setArgument(cluster), options);
     return this.#ask('preview_delete', 'DeletionPreview', targetOf(cluster), options);
   }
@@ -557,17 +557,17 @@ export class Driver {
   }
 
   /** Grows a gateway to three nodes, and waits until they are ready. A gateway cannot shrink again. */
-  resizeGateway(gateway: string | GatewayInput | Gateway, size: number, options?: OperationLimits): Operation<AppliedCluster> {
+  resizeGateway(gateway: string | GatewayDocumentInput | Gateway, size: number, options?: OperationLimits): Operation<AppliedCluster> {
     return new Operation(this.#native, 'resize_gateway', 'AppliedCluster', () => ({ given: [targetOf(gateway), size], options, known: LIMITS }));
   }
 
   /** Returns the plan for {@link Driver.resizeGateway}, without changing anything. */
-  async previewResizeGateway(gateway: string | GatewayInput | Gateway, size: number, options?: OperationOptions): Promise<ClusterPreview> {
+  async previewResizeGateway(gateway: string | GatewayDocumentInput | Gateway, size: number, options?: OperationOptions): Promise<ClusterPreview> {
     return this.#ask('preview_resize_gateway', 'ClusterPreview', [targetOf(gateway), size], options);
   }
 
   /** Returns the current state of a gateway, with its nodes and machines. */
-  async gatewayStatus(gateway: string | GatewayInput | Gateway, options?: OperationOptions): Promise<Status> {
+  async gatewayStatus(gateway: string | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<Status> {
     return this.#ask('gateway_status', 'Status', targetOf(gateway), options);
   }
 
@@ -620,7 +620,7 @@ export class Driver {
    *
    * The result's `leftovers` lists any machines that were not released, with the command that releases them.
    */
-  deleteGateway(gateway: string | GatewayInput | Gateway, options?: OperationLimits): Operation<DeletedCluster> {
+  deleteGateway(gateway: string | GatewayDocumentInput | Gateway, options?: OperationLimits): Operation<DeletedCluster> {
     return new Operation(this.#native, 'delete_gateway', 'DeletedCluster', () => ({ given: targetOf(gateway), options, known: LIMITS }));
   }
 
@@ -629,12 +629,12 @@ export class Driver {
    *
    * To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
    */
-  async previewDeleteGateway(gateway: string | GatewayInput | Gateway, options?: OperationOptions): Promise<DeletionPreview> {
+  async previewDeleteGateway(gateway: string | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<DeletionPreview> {
     return this.#ask('preview_delete_gateway', 'DeletionPreview', targetOf(gateway), options);
   }
 
   /** Returns the plan for {@link Driver.upgradeGateway}, without changing anything. */
-  async previewUpgradeGateway(gateway: string | GatewayInput | Gateway, options?: OperationOptions): Promise<ClusterPreview> {
+  async previewUpgradeGateway(gateway: string | GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<ClusterPreview> {
     return this.#ask('preview_upgrade_gateway', 'ClusterPreview', targetOf(gateway), options);
   }
 
@@ -644,7 +644,7 @@ export class Driver {
    * The call is your approval to replace the nodes. It fails before any change if one of the gateway's machines is
    * locked or in maintenance, or if no spare machine is free. Repeat the call to resume an interrupted upgrade.
    */
-  upgradeGateway(gateway: string | GatewayInput | Gateway, options?: GatewayUpgradeOptions): Operation<AppliedCluster> {
+  upgradeGateway(gateway: string | GatewayDocumentInput | Gateway, options?: GatewayUpgradeOptions): Operation<AppliedCluster> {
     return new Operation(this.#native, 'upgrade_gateway', 'AppliedCluster', () => {
       const { ignoreBlockers = false, ...limits } = optionsOf(options);
       return { given: [targetOf(gateway), { ignore_blockers: ignoreBlockers }], options: limits, known: [...APPLY_LIMITS, 'ignoreBlockers'] };
@@ -657,7 +657,7 @@ export class Driver {
    * @hidden
    * @deprecated Use `check()`.
    */
-  async preflightGateway(gateway: GatewayInput, options?: OperationOptions): Promise<Preflight> {
+  async preflightGateway(gateway: GatewayDocumentInput, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight_gateway', 'Preflight', written(gateway), options);
   }
 
@@ -696,7 +696,7 @@ export class Driver {
    *
    * Covers the current Palette CLI and the 2021 installer container.
    */
-  async vendorInstallers(gateway: GatewayInput, options?: OperationOptions): Promise<string[]> {
+  async vendorInstallers(gateway: GatewayDocumentInput, options?: OperationOptions): Promise<string[]> {
     return this.#ask('vendor_installers', 'string', written(gateway), options);
   }
 
@@ -713,7 +713,7 @@ export class Driver {
    * @hidden
    * @deprecated Use `apply()`.
    */
-  installGateway(gateway: GatewayInput, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
+  installGateway(gateway: GatewayDocumentInput, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
     return new Operation(this.#native, 'install_gateway', 'InstalledGateway', () => {
       if (typeof manifest !== 'string') throw invalidInput('`manifest` must be a file path, as a string');
       return { given: [written(gateway), manifest], options, known: LIMITS };
