@@ -69,9 +69,6 @@ const BENCHMARKS: [Benchmark; 18] = [
     ("growth-ranges", || GROWTH[6].check()),
 ];
 
-/// The first argument of the process whose instructions are counted. The shape, the size and the number of runs follow.
-const COUNTED_RUN: &str = "counted-run";
-
 /// A computation whose cost must grow about linearly.
 ///
 /// A CPU cache holds a greater share of the smaller input, so the growth of the time depends on the host and is only
@@ -131,7 +128,7 @@ impl Growth {
         let sizes = [self.size, 2 * self.size];
         let [small, large] = sizes.map(self.prepare);
         let time = measure::run_time_ratio(Duration::from_millis(150), small, large);
-        let [small, large] = sizes.map(|size| self.count_instructions(size) as f64);
+        let [small, large] = sizes.map(|size| measure::count_instructions(shape, size) as f64);
         let instructions = large / small;
 
         let ok = instructions <= limit;
@@ -141,13 +138,6 @@ impl Growth {
             if ok { "" } else { "   OVER LIMIT" }
         );
         ok
-    }
-
-    /// Subtracts the instructions of a process that only builds the input.
-    fn count_instructions(&self, size: u32) -> u64 {
-        let count =
-            |runs| measure::count_instructions(&[COUNTED_RUN, self.shape, &size.to_string(), runs]);
-        count("1") - count("0")
     }
 }
 
@@ -245,19 +235,17 @@ fn run_in_own_process(name: &str) -> bool {
 }
 
 fn main() -> ExitCode {
+    if measure::serve_counted_run(|shape, size| {
+        let growth = GROWTH.iter().find(|growth| growth.shape == shape).unwrap();
+        (growth.prepare)(size)
+    }) {
+        return ExitCode::SUCCESS;
+    }
+
     let named: Vec<String> = std::env::args()
         .skip(1)
         .filter(|a| !a.starts_with('-'))
         .collect();
-    if let [mode, shape, size, runs] = named.as_slice()
-        && mode == COUNTED_RUN
-    {
-        let growth = GROWTH.iter().find(|growth| growth.shape == shape).unwrap();
-        let run = (growth.prepare)(size.parse().unwrap());
-        (0..runs.parse::<u32>().unwrap()).for_each(|_| run());
-        return ExitCode::SUCCESS;
-    }
-
     let failed: Vec<&str> = if let [one] = named.as_slice() {
         let mut rows = BENCHMARKS.iter().filter(|(name, _)| name == one);
         rows.find(|(_, run)| !run())

@@ -54,12 +54,38 @@ pub fn run_time_ratio(least: Duration, small: impl FnMut(), large: impl FnMut())
     of_large / of_small
 }
 
-/// Returns the number of instructions that this program executes with these arguments.
+/// The first argument of the process whose instructions are counted. The shape, the size and the number of runs follow.
+const COUNTED_RUN: &str = "counted-run";
+
+/// Returns the instructions of one computation, without those that build its input. The program's `main` must call
+/// [`serve_counted_run`].
 ///
 /// # Panics
-/// If Valgrind is missing, or the program fails.
+/// If Valgrind is missing, or the computation fails.
 #[must_use]
-pub fn count_instructions(arguments: &[&str]) -> u64 {
+pub fn count_instructions(shape: &str, size: u32) -> u64 {
+    let count = |runs| count_process_instructions(&[COUNTED_RUN, shape, &size.to_string(), runs]);
+    count("1") - count("0")
+}
+
+/// Returns whether [`count_instructions`] has started this process, after running what `prepare` returns for its shape
+/// and size.
+///
+/// # Panics
+/// If an argument is not a number.
+pub fn serve_counted_run<F: FnMut()>(prepare: impl FnOnce(&str, u32) -> F) -> bool {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    match arguments.as_slice() {
+        [mode, shape, size, runs] if mode == COUNTED_RUN => {
+            let mut run = prepare(shape, size.parse().unwrap());
+            (0..runs.parse::<u32>().unwrap()).for_each(|_| run());
+            true
+        }
+        _ => false,
+    }
+}
+
+fn count_process_instructions(arguments: &[&str]) -> u64 {
     let output = Command::new("valgrind")
         .args(["--tool=cachegrind", "--cache-sim=no"])
         .arg("--cachegrind-out-file=/dev/null")

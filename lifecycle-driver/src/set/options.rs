@@ -21,7 +21,7 @@ pub struct SetOptions {
     pub max_lost: Option<Pct>,
     /// Approve replacing the nodes of clusters and gateways.
     pub approve_repave: bool,
-    /// Wait for approval in Palette. See [`ApplyOptions::wait_for_approval`].
+    /// Wait for approval in Palette. See [`ApplyOptions::wait_for_approval`](crate::ApplyOptions::wait_for_approval).
     pub wait_for_approval: bool,
     /// Start although the plan of a cluster or gateway has a blocker that Palette can wait for.
     pub ignore_blockers: bool,
