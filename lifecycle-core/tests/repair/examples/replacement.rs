@@ -20,6 +20,12 @@ fn managed(case: Case) -> Case {
     case.pool(|pool| pool.policy.is_managed = true)
 }
 
+#[track_caller]
+fn assert_pending(case: &Case, expected: bool) {
+    let machine = &case.0.machines[0];
+    assert_eq!(case.decide().is_pending, expected, "{machine:?}");
+}
+
 #[test]
 fn replacement_powers_its_machine_off_only_to_fence_it() {
     let case = Case::repairing(Step::Replace, Phase::PoweringOff, 0);
@@ -56,12 +62,7 @@ fn one_shot_run_leaves_a_removed_machine_to_the_rollout() {
         (leaving(Step::Replace, Membership::ReleaseFailed, 0), false),
         (Case::repairing(Step::Restart, Phase::Booting, 0), true),
     ] {
-        assert_eq!(
-            case.decide().is_pending,
-            is_pending,
-            "{:?}",
-            case.0.machines[0]
-        );
+        assert_pending(&case, is_pending);
     }
 }
 
@@ -168,12 +169,7 @@ fn one_shot_run_tries_a_stuck_machine_once() {
             true,
         ),
     ] {
-        assert_eq!(
-            case.decide().is_pending,
-            is_pending,
-            "{:?}",
-            case.0.machines[0]
-        );
+        assert_pending(&case, is_pending);
     }
 }
 
