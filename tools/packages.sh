@@ -50,7 +50,7 @@ rm -f "$binaries"/*.sha256
 for binary in "$binaries"/{palette_maas/_native.*[od],palette-maas*}; do
     case $binary in *.tgz) continue ;; esac
     [ -f "$binary" ] || continue
-    check "$binary" 32
+    check "$binary" 33
     [ -n "$glibc" ] || continue
     needed=$(readelf --version-info --wide "$binary" | grep -oE 'GLIBC_[0-9.]+' | sort --version-sort | tail -n 1)
     echo "  needs $needed"
@@ -69,6 +69,6 @@ else
     cp "$CARGO_TARGET_DIR"/package/*.crate "$out"
 fi
 for package in "$out"/*; do
-    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" 15 ;; esac
+    case $package in *.exe | */palette-maas-*[0-9] | *.sha256) ;; *) check "$package" 16 ;; esac
 done
 exit $status
