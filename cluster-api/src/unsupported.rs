@@ -318,7 +318,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Rejects the overrides that only Palette can merge. Without them, the nodes would differ from what the document says.
+/// Warns about the overrides that only Palette can merge. They are not errors, because `describe` exports them.
 fn check_overrides(document: &ClusterDocument, findings: &mut Vec<Finding>) {
     const HEALTH_CHECK: (&str, &str) = (
         "health_check_override",

@@ -10,6 +10,7 @@ mod first_day;
 mod gateway;
 mod init;
 mod login;
+mod manifests;
 mod plan;
 mod region_snapshot;
 mod repair;
