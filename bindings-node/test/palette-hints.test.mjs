@@ -113,8 +113,15 @@ test('the documented lines compile with the settings of `tsc --init`', () => {
     await driver.preview({ ...(await driver.describeProfile('base')), tags: undefined });
     export const own: { tags?: string[]; workers: { labels?: Record<string, string> }[] } = described;
     export const pages: Pages<palette.Event> = new palette.Client().cluster('lab').followEvents();
-    // @ts-expect-error: a device has no pool.
-    console.log((await new maas.Client().nodes.get('abc')).pool.name, (await new maas.Client().machine('abc').get()).pool.name);`);
+    const client = new maas.Client();
+    const node = await client.nodes.get('abc');
+    export const device: typeof node = { ...node, pool: null };
+    // @ts-expect-error: a machine is always in a pool.
+    export const machine: maas.Machine = { ...node, pool: null };
+    // These results were released with the type Machine.
+    export const nodes: maas.Machine[] = [node, ...(await client.nodes.list()), ...(await client.tags.nodes('gpu'))];
+    export const nodeOf = (snippet: maas.DhcpSnippet): maas.Machine | null => snippet.node;
+    console.log(node.pool.name, (await client.machine('abc').get()).pool.name);`);
   for (const [index, program] of programs.entries()) writeFileSync(join(folder, `program-${index}.mts`), program);
 
   const tsc = (...words) => execFileSync(process.execPath, [createRequire(import.meta.url).resolve('typescript/bin/tsc'), ...words], { cwd: folder, encoding: 'utf8' });

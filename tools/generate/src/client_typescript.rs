@@ -29,9 +29,12 @@ const ANY_NODE_MEMBERS: [&str; 4] = ["DhcpSnippet.node", "Nodes.get", "Nodes.lis
 
 const ANY_NODE_TYPE: &str = "
 /** A machine, a device or a controller. */
-export interface AnyNode extends Omit<Machine, 'pool'> {
-  /** The resource pool. Only a machine is always in one. */
-  pool: Machine['pool'] | null;
+export interface AnyNode extends Machine {
+  /**
+   * The {@link ResourcePool}, or `null` for a device or controller that is in none. Read it as `node.pool?.name`.
+   * The type is `any`, so that a node remains assignable to `Machine`.
+   */
+  pool: any; // eslint-disable-line @typescript-eslint/no-explicit-any
 }
 ";
 
