@@ -85,7 +85,11 @@ function* lostIn(program, then, now, compareResults) {
   const accepts = (type, given) => parts(given).every((part) => parts(type).some((one) => takes(one, part)));
   // A result can become more specific, or gain variants other than `null` and `undefined`.
   const isNullable = (type) => parts(type).some(({ flags }) => flags & (ts.TypeFlags.Null | ts.TypeFlags.Undefined));
-  const keepsResult = (old, here) => text(old) === text(here) || text(old) === 'void' || accepts(old, here) || (accepts(here, old) && (isNullable(old) || !isNullable(here)));
+  const gainsVariants = (old, here) => here.isUnion() && accepts(here, old) && (isNullable(old) || !isNullable(here));
+  const keepsResult = (old, here) => text(old) === text(here) || text(old) === 'void' || accepts(old, here) || gainsVariants(old, here) || keepsElement(old, here);
+  // Each version has its own `List` class, so compare the elements of a container.
+  const elementOf = (type) => (['Promise', 'List'].includes(type.symbol?.name) ? checker.getTypeArguments(type)[0] : undefined);
+  const keepsElement = (old, here) => elementOf(old) !== undefined && old.symbol.name === here.symbol?.name && keepsResult(elementOf(old), elementOf(here));
   const isObjectLiteral = (type) => all(type).every((part) => (part.symbol?.flags ?? 0) & ts.SymbolFlags.TypeLiteral);
 
   // A new required field breaks only the types that programs pass to calls, which are known after the comparison.
