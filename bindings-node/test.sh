@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # node:test, the examples and strict TypeScript, against the package as npm installs it.
-# With --hosts, runs only the tests with bundlers, other test runners and a registry, and the comparison with every release.
+# With --hosts, runs only the tests with bundlers, other test runners and a registry.
 # With --install, only installs the package.
 # Needs Node >= 20.17 with npm, and a Rust toolchain. Everything is kept in target/node and node_modules/.
 set -euo pipefail
@@ -17,12 +17,14 @@ limit_ms=$((${TEST_TIME_LIMIT:-1200} * 1000))
 source=$(realpath ..)
 consumer=$source/target/node
 packages=(ora@9.3.0 typescript@5.9.3)
-if [ -n "${1:-}" ]; then
+if [ "${1:-}" = --hosts ]; then
   packages+=(vitest@4.1.12 jest@30.5.2 rxjs@7.8.2 eslint@9.39.5 typescript-eslint@8.77.0 esbuild@0.28.2 webpack@5.114.1
     react@19.3.1 react-dom@19.3.1 react-server-dom-webpack@19.3.1 @vercel/nft@1.11.23)
 fi
 mkdir -p "$consumer"
-if [ "$(cat "$consumer/packages" 2>/dev/null)" != "${packages[*]}" ]; then
+installed=$(cat "$consumer/packages" 2>/dev/null || true)
+# After --hosts, --install has what it needs.
+if [[ $installed != "${packages[*]}" && ! (${1:-} = --install && $installed = "${packages[*]} "*) ]]; then
   printf '{"name":"consumer","private":true,"type":"module"}\n' >"$consumer/package.json"
   npm install --prefix "$consumer" --no-audit --no-fund --loglevel=error "${packages[@]}"
   echo "${packages[*]}" >"$consumer/packages"
@@ -41,7 +43,7 @@ node_test() { # FILE…
   say 'node:test'
   SOURCE=$source node --import "$consumer/test/time-limit.mjs" --test --test-timeout=$((2 * limit_ms)) "$@"
 }
-host_tests=(test/{libraries,package,publish,release}.test.mjs)
+host_tests=(test/{libraries,package,publish}.test.mjs)
 if [ "${1:-}" = --hosts ]; then
   cd "$consumer"
   node_test "${host_tests[@]}"

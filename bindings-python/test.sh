@@ -7,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
 python=${PYTHON:-python3}
-packages=("ansible-core>=2.17" griffelib==2.3.0 pytest==9.2.0 pytest-asyncio==1.5.0 pytest-timeout==2.4.0 mypy==2.4.1 pyright==1.1.414 rich==15.0.0
+packages=("ansible-core>=2.17" pytest==9.2.0 pytest-asyncio==1.5.0 pytest-timeout==2.4.0 mypy==2.4.1 pyright==1.1.414 rich==15.0.0
     # What people use beside this package.
     "pandas==3.1.2; python_version >= '3.11'" "pandas==2.3.3; python_version < '3.11'" pydantic==2.14.4 fastapi==0.168.3 httpx==0.29.0)
 native=$(bash tools/build/compile.sh _native)
@@ -51,11 +51,11 @@ for example in "$root"/examples/python/*.py; do
     venv/bin/python "$example"
 done
 
-typed=("$root"/bindings-python/{test.sh,bench_plans.py,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python" "$root/tests/compatibility/run.py")
+typed=("$root"/bindings-python/{test.sh,bench_plans.py,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python")
 sources=$(find "${typed[@]}" -type f ! -name '*.pyc' -exec cksum {} + | sort)
 is_done types.done <<<"$sources" && exit
 checked=("$root/bindings-python/type_tests" "$root/examples/python")
-venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root"/bindings-python/bench_{plans,waits}.py "$root/tests/compatibility/run.py"
+venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root"/bindings-python/bench_{plans,waits}.py
 venv/bin/python -m mypy --cache-dir mypy --strict "$root/bindings-python/python/palette_maas"
 venv/bin/python -m mypy.stubtest palette_maas._native
 if command -v node >/dev/null; then

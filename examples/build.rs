@@ -1,4 +1,6 @@
 //! Turns the Rust examples of each page of the manual, and of each front page of the reference, into tests, for `tests/it/guide.rs`.
+//!
+//! `make compatibility` compiles this file as a program and passes it a page, whose test it prints.
 
 use std::collections::HashSet;
 use std::error::Error;
@@ -41,6 +43,13 @@ const REPLACEMENTS: &[(&str, &str)] = &[
 const FRAGMENT_PAGES: &[&str] = &["adding-a-field", "adding-a-resource", "architecture"];
 
 fn main() -> Result<(), Box<dyn Error>> {
+    if let Some(page) = env::args_os().nth(1) {
+        if let Some((_, test)) = page_test(Path::new(&page))? {
+            print!("{test}");
+        }
+        return Ok(());
+    }
+
     let mut pages = vec![PathBuf::from("../README.md")];
     find_pages(Path::new("../docs"), &mut pages)?;
     pages.sort();
@@ -48,22 +57,31 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=../docs");
     let (mut tests, mut names) = (String::new(), Vec::new());
     for page in pages {
-        let name = page.file_stem().unwrap_or_default().to_string_lossy();
-        let program = join_page_examples(&fs::read_to_string(&page)?);
-        if program.is_empty() || FRAGMENT_PAGES.contains(&&*name) {
-            continue;
+        if let Some((name, test)) = page_test(&page)? {
+            tests += &test;
+            names.push(name);
         }
-        let mut name = name.replace('-', "_").to_lowercase();
-        if page.starts_with("../docs/reference") {
-            name.insert_str(0, "reference_");
-        }
-        tests += &format!("page!({name}, {{\n{program}}});\n");
-        names.push(name);
     }
     tests += &front_page_tests()?;
     tests += &format!("const PAGES: &[&str] = &{names:?};\n");
     fs::write(Path::new(&env::var("OUT_DIR")?).join("guide.rs"), tests)?;
     Ok(())
+}
+
+/// Returns the name and the code of a page's test, if the page has examples to run.
+fn page_test(page: &Path) -> io::Result<Option<(String, String)>> {
+    let name = page.file_stem().unwrap_or_default().to_string_lossy();
+    let program = join_page_examples(&fs::read_to_string(page)?);
+    if program.is_empty() || FRAGMENT_PAGES.contains(&&*name) {
+        return Ok(None);
+    }
+
+    let mut name = name.replace('-', "_").to_lowercase();
+    if page.starts_with("../docs/reference") {
+        name.insert_str(0, "reference_");
+    }
+    let test = format!("page!({name}, {{\n{program}}});\n");
+    Ok(Some((name, test)))
 }
 
 /// Returns a test for each example on a front page that needs a server. Rustdoc only compiles those.

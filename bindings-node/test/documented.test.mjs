@@ -1,4 +1,5 @@
 // Runs every JavaScript example in the manual, with the simulator's URLs and keys in place of the example ones.
+// `make compatibility` sets SOURCE to the manual of the last release, and passes the pages to run as arguments.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { copyFileSync, cpSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -7,7 +8,7 @@ import { test } from 'node:test';
 import { promisify } from 'node:util';
 
 const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
-const readmes = ['README.md', 'bindings-node/README.md', 'examples/README.md', 'tests/fixtures/release-0.1.0/README.md'];
+const readmes = ['README.md', 'bindings-node/README.md', 'examples/README.md'];
 const docs = readdirSync(join(source, 'docs'), { recursive: true }).filter((page) => page.endsWith('.md'));
 const pages = [...readmes, ...docs.map((page) => `docs/${page}`).sort()];
 
@@ -27,7 +28,8 @@ test('the main pages have examples', () => {
   }
 });
 
-for (const path of pages.filter((page) => examples(page).length > 0)) {
+const selected = process.argv.length > 2 ? process.argv.slice(2) : pages.filter((page) => examples(page).length > 0);
+for (const path of selected) {
   test(path, async () => {
     // Below this folder, Node.js finds the installed package.
     const folder = mkdtempSync(join(import.meta.dirname, 'documented-'));

@@ -14,8 +14,9 @@ import pytest
 
 from palette_maas import maas, palette, testbed
 
-ROOT = Path(__file__).parents[2]
-READMES = ["README.md", "bindings-python/README.md", "examples/README.md", "tests/fixtures/release-0.1.0/README.md"]
+# `make compatibility` names the manual of the last release.
+ROOT = Path(os.environ.get("MANUAL_ROOT") or Path(__file__).parents[2])
+READMES = ["README.md", "bindings-python/README.md", "examples/README.md"]
 PAGES = [*READMES, *sorted(page.relative_to(ROOT).as_posix() for page in (ROOT / "docs").rglob("*.md"))]
 
 

@@ -12,21 +12,22 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from comparison import comparable
-from pages import PageError, manual, transcripts
+from pages import ROOT, PageError, manual, transcripts
 from shell import ShellError, simulated_shell
 from transcript import Command, File, rewritten, shortened, steps, trimmed
 
 # Concurrent requests can reach the simulator in any order, so a page is stale only if it differs in this many runs.
 ATTEMPTS = 3
+EXAMPLES = ROOT / "examples"
 
 
-def run(lines: list[str], binary: Path) -> dict[Command, list[str]]:
+def run(lines: list[str], binary: Path, examples: Path) -> dict[Command, list[str]]:
     """Runs the steps of a page and returns the output of each command that the page shows."""
     outputs: dict[Command, list[str]] = {}
     found = steps(lines)
     if not any(isinstance(step, Command) for step in found):
         return outputs
-    with simulated_shell(binary) as shell:
+    with simulated_shell(binary, examples) as shell:
         for step in found:
             if isinstance(step, File):
                 path = (shell.directory / step.name).resolve()
@@ -57,13 +58,13 @@ def differences(lines: list[str], outputs: dict[Command, list[str]]) -> list[Pag
     return errors
 
 
-def process(page: Path, binary: Path, check: bool, attempts: int) -> list[PageError]:
+def process(page: Path, binary: Path, check: bool, attempts: int, examples: Path = EXAMPLES) -> list[PageError]:
     """Checks or updates one page. A page whose output is current keeps its text, including the times in it."""
     text = page.read_text(encoding="utf-8")
     lines = text.split("\n")
     try:
         for _ in range(attempts):
-            outputs = run(lines, binary)
+            outputs = run(lines, binary, examples)
             stale = differences(lines, outputs)
             if not stale:
                 return []
@@ -81,11 +82,22 @@ def process(page: Path, binary: Path, check: bool, attempts: int) -> list[PageEr
     return []
 
 
+def unexpected_statuses(page: Path, binary: Path, examples: Path) -> list[PageError]:
+    """Runs one page, and checks only the exit statuses of its commands."""
+    try:
+        run(page.read_text(encoding="utf-8").split("\n"), binary, examples)
+    except PageError as error:
+        return [error]
+    return []
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("pages", nargs="*", type=Path, metavar="PAGE", help="default: the READMEs, the pages under docs/ and the CLI transcripts")
     parser.add_argument("--binary", type=Path, required=True, help="the palette-maas program to run")
     parser.add_argument("--check", action="store_true", help="report stale output instead of updating the pages")
+    parser.add_argument("--ignore-output", action="store_true", help="check only the exit statuses, and change no page")
+    parser.add_argument("--examples", type=Path, default=EXAMPLES, help="the folder that $EXAMPLES stands for (default: examples/)")
     parser.add_argument("--attempts", type=int, default=ATTEMPTS, help="number of runs before a page counts as stale (default: %(default)s)")
     parser.add_argument("--times", action="store_true", help="print how long each page took")
     arguments = parser.parse_args()
@@ -98,7 +110,10 @@ def main() -> int:
 
     def succeeds(page: Path) -> bool:
         started = time.monotonic()
-        errors = process(page, arguments.binary.resolve(), arguments.check, arguments.attempts)
+        if arguments.ignore_output:
+            errors = unexpected_statuses(page, arguments.binary.resolve(), arguments.examples)
+        else:
+            errors = process(page, arguments.binary.resolve(), arguments.check, arguments.attempts, arguments.examples)
         for error in errors:
             print(f"{os.path.relpath(page)}:{error.line}: {error}", file=sys.stderr, flush=True)
         if arguments.times:

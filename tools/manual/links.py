@@ -11,9 +11,6 @@ from pathlib import Path
 import parsing
 from pages import ROOT, repository_files
 
-# A copy of an earlier release's README, whose links belong to that release.
-SNAPSHOTS = (ROOT / "tests/fixtures/release-0.1.0/README.md",)
-
 
 @cache
 def _anchors(page: Path) -> set[str]:
@@ -36,7 +33,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("pages", nargs="*", type=Path, metavar="PAGE", help="default: every Markdown file")
     files = repository_files()
-    pages = [page.resolve() for page in parser.parse_args().pages] or [it for it in files if it.suffix == ".md" and it not in SNAPSHOTS]
+    pages = [page.resolve() for page in parser.parse_args().pages] or [it for it in files if it.suffix == ".md"]
     for page in pages:
         if not page.is_file():
             parser.error(f"{page} does not exist")

@@ -15,7 +15,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import processes
-from pages import ROOT
 from simulator import Simulator
 
 # The only programs on PATH besides palette-maas, so that a page does not depend on what one developer has installed.
@@ -35,7 +34,7 @@ class ShellError(Exception):
 class Shell:
     """A bash process whose environment holds nothing of the developer's: no credentials, profiles, proxies or home folder."""
 
-    def __init__(self, binary: Path, folder: Path) -> None:
+    def __init__(self, binary: Path, folder: Path, examples: Path) -> None:
         self.home = folder / "home"
         self.directory = self.home
         self._folder = folder
@@ -49,7 +48,7 @@ class Shell:
         for tool in TOOLS:
             if path := shutil.which(tool):
                 (folder / "bin" / tool).symlink_to(path)
-        shutil.copytree(ROOT / "examples", folder / "examples")
+        shutil.copytree(examples, folder / "examples")
         environment = {
             "PATH": str(folder / "bin"),
             "HOME": str(self.home),
@@ -137,10 +136,10 @@ class Shell:
 
 
 @contextmanager
-def simulated_shell(binary: Path) -> Iterator[Shell]:
+def simulated_shell(binary: Path, examples: Path) -> Iterator[Shell]:
     """Yields a shell in an empty folder, with the variables of a new simulator exported."""
     with TemporaryDirectory(prefix="palette-maas-manual-") as folder:
-        shell = Shell(binary, Path(folder).resolve())
+        shell = Shell(binary, Path(folder).resolve(), examples)
         try:
             status, output = shell.run('variables=$(palette-maas simulate --background --speed 1000) && eval "$variables"')
             if status:

@@ -16,14 +16,13 @@ from pages import ROOT, repository_files
 
 # Pages also name environment variables, CI jobs and the classes of the bindings, which are not in Rust files.
 SOURCE_FILES = ("*.rs", "*.py", "*.ts", "*.sh", "*.yml", "Makefile")
-# Records of earlier releases and of other programs, which keep names that the source has dropped.
+# Stored data and recordings of other programs, which keep names that the source has dropped.
 FROZEN_FOLDERS = ("tests/fixtures/", "tests/recordings/")
 # Code spans that look like a path or an identifier, but name nothing in the repository.
 NOT_IN_THE_REPOSITORY = re.compile(
     r"""
     (target|\.venv|node_modules)/.*                             # Build output
     | palette/palette-maas-subset.* | cluster-api/KIND\.json    # The folder that `VENDOR_SPECS` names
-    | tests/fixtures/api-\d+\.\d+\.\d+                          # The folder that a release adds
     | cluster/pool/node(/verb)?                                 # The formats of the engine's IDs
     | actionlint | advisories\.ignore                           # Another program, and a setting of cargo-deny
     """,

@@ -2,11 +2,11 @@
 //!
 //! They are generated from the call definitions of the two clients.
 
+#[cfg(test)]
+mod alias_tests;
 pub(crate) mod aliases;
 pub(crate) mod argument_values;
 mod clap_builder;
-#[cfg(test)]
-mod compatibility_tests;
 mod completion_parser;
 mod deletion_prompt;
 pub(crate) mod file_arguments;

@@ -106,8 +106,7 @@ fn cli_commands_are_extracted_from_nested_shell_syntax() {
     assert_eq!(find_cli_commands(page), expected);
 }
 
-#[test]
-fn each_cli_command_in_the_docs_parses() {
+fn manual_pages() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let packages = [
         ".",
@@ -117,10 +116,20 @@ fn each_cli_command_in_the_docs_parses() {
         "palette-maas",
     ];
     let readmes = packages.map(|folder| root.join(folder).join("README.md"));
+    [markdown_files(&root.join("docs")), readmes.to_vec()].concat()
+}
+
+#[test]
+fn each_cli_command_in_the_docs_parses() {
+    // `make compatibility` names a page of the last release.
+    let only_page = std::env::var_os("MANUAL_PAGE").map(PathBuf::from);
+    let is_whole_manual = only_page.is_none();
+    let pages = only_page.map_or_else(manual_pages, |page| vec![page]);
+
     let folder = tempfile::tempdir().unwrap();
     let mut checked = BTreeSet::new();
     let mut failures = Vec::new();
-    for page in markdown_files(&root.join("docs")).iter().chain(&readmes) {
+    for page in &pages {
         for words in find_cli_commands(&fs::read_to_string(page).unwrap()) {
             if !checked.insert(words.clone()) {
                 continue;
@@ -135,5 +144,7 @@ fn each_cli_command_in_the_docs_parses() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.concat());
-    assert!(checked.len() > 25, "only {checked:?} were found");
+    if is_whole_manual {
+        assert!(checked.len() > 25, "only {checked:?} were found");
+    }
 }

@@ -7,6 +7,7 @@ mod gateway_setup;
 mod guide;
 mod library;
 mod maas_live;
+mod page_test;
 mod palette_live;
 
 // The sample programs contain their own tests.
