@@ -12,7 +12,6 @@ from palette_maas import lifecycle
 ROUNDS = 3
 # A busy host changes its speed within seconds, so the ratio is the median of many adjacent pairs.
 PAIRS = 11
-# About half the ratio of release a4b558b9.
 MAX_RATIO = 1.0
 
 

@@ -14,7 +14,7 @@ test('every view of a cluster has the same flat values', async (t) => {
   const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey, ...rarePolls });
   const document = await ClusterDocument.read('cluster.yaml');
   await assert.rejects(async () => driver.apply(document, { plan: undefined }), /`plan`/);
-  await driver.apply(document, { plan: await driver.preview(document), ignore_blockers: true });
+  await driver.apply(document, { plan: await driver.preview(document), ignoreBlockers: true });
   const handle = client.cluster(document.name);
   for (const cluster of [await handle.get(), await handle.overview(), ...(await client.clusters.list())]) {
     assert.deepEqual([cluster.name, cluster.state, cluster.kubernetes_version], [document.name, 'Running', '1.32.8']);

@@ -138,14 +138,14 @@ describe('arguments and options', () => {
     await assert.rejects(testbed.start({ sped: 1 }), { name: 'InvalidInputError', message: /did you mean `speed`/ });
     await assert.rejects(testbed.start({ port: 70_000 }), { name: 'InvalidInputError', message: /`port`/ });
     await assert.rejects(testbed.start({ startTime: new Date(NaN) }), { name: 'InvalidInputError', message: /startTime/ });
-    await assert.rejects(bed.orderFault({ method: 'GET', path: '*', kind: 'refuse', cuont: 1 }), { message: /did you mean `count`/ });
-    await assert.rejects(bed.orderFault({ method: 'GET', path: '*', kind: 'refus' }), { name: 'InvalidInputError', message: /did you mean `refuse`/ });
+    await assert.rejects(bed.injectFault({ method: 'GET', path: '*', kind: 'refuse', cuont: 1 }), { message: /did you mean `count`/ });
+    await assert.rejects(bed.injectFault({ method: 'GET', path: '*', kind: 'refus' }), { name: 'InvalidInputError', message: /did you mean `refuse`/ });
   });
 
   test('values of the engine', () => {
     for (const run of [
-      () => lifecycle.validate(undefined), () => lifecycle.validateJson({}),
-      () => lifecycle.decideJson('{'), () => lifecycle.decide({ now_ms: 'late' }), () => lifecycle.decide(cyclic),
+      () => lifecycle.validate(undefined), () => lifecycle.validate(() => {}),
+      () => lifecycle.decide('{'), () => lifecycle.decide({ now_ms: 'late' }), () => lifecycle.decide(cyclic),
     ]) {
       assert.throws(run, InvalidInputError);
     }
@@ -207,7 +207,7 @@ describe('servers and moments', () => {
     await assert.rejects(ask(bed.maasUrl.replace('/MAAS', '/nowhere')), { code: 'NOT_FOUND', status: 404, message: /URL/ });
     await assert.rejects(ask(bed.maasUrl.replace('http:', 'https:')), { code: 'TLS' });
     await assert.rejects(ask('http://no-such-host.invalid/MAAS'), { code: 'CONNECT' });
-    await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 302, count: 1 });
+    await bed.injectFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 302, count: 1 });
     await assert.rejects(ask(bed.maasUrl), { code: 'REDIRECTED' });
     const other = await testbed.start({ tls: true });
     await assert.rejects(ask(other.maasUrl), { code: 'TLS', message: /CA certificate/ });
@@ -229,7 +229,7 @@ describe('servers and moments', () => {
   });
 
   test('a call that is aborted ends at once; one that is closed is refused', async () => {
-    await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'delay', ms: 60_000 });
+    await bed.injectFault({ method: 'GET', path: '*/zones/', kind: 'delay', ms: 60_000 });
     const client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, maxInFlight: 1 });
     const began = Date.now();
     await assert.rejects(client.zones.list({ signal: AbortSignal.timeout(100) }), { name: 'TimeoutError' });

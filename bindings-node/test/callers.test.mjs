@@ -4,8 +4,10 @@ import { test } from 'node:test';
 import { inspect } from 'node:util';
 
 import { lifecycle, maas, testbed } from 'palette-maas';
-import { Driver } from 'palette-maas/driver';
+import { DocumentSet, Driver } from 'palette-maas/driver';
 import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
+
+import { table } from './driver-methods.mjs';
 
 const pools = { name: 'lab', pools: [{ name: 'web', size: 1, image: 'ubuntu/jammy' }] };
 
@@ -122,8 +124,58 @@ test('an empty list selects nothing', async (t) => {
     assert.deepEqual([codes, (await service).machines], [['W_NOTHING_SELECTED'], []]);
   }
   await assert.rejects(driver.adopt(pools, { machines: [] }), /no machines were selected/);
-  const byZone = await driver.previewAdopt(pools, { zone: 'default' });
-  assert.deepEqual((await driver.previewAdopt(pools, { machines: [], zone: 'default' })).machines, byZone.machines);
+});
+
+test('an empty list beside a filter adopts nothing', async (t) => {
+  const client = await start(t, 1);
+  const machine = await client.machines.allocate({ pool: 'default', zone: 'zone-a' });
+  await client.machine(machine).deploy({ distroSeries: 'jammy', wait: true });
+  await client.tags.create('storage');
+  await client.machine(machine).addTag('storage');
+  const driver = new PoolDriver(client);
+
+  for (const filter of [{ tags: ['storage'] }, { zone: 'zone-a' }, { resourcePool: 'default' }]) {
+    assert.match(String(await driver.previewAdopt(pools, filter)), new RegExp(machine.hostname));
+    for (const method of ['previewAdopt', 'adopt']) {
+      await assert.rejects(driver[method](pools, { machines: [], ...filter }), { code: 'INVALID_INPUT', message: /no machines were selected/ });
+    }
+  }
+  assert.deepEqual(await driver.list(), {});
+  assert.deepEqual((await driver.adopt(pools, { tags: ['storage'] })).machines, [machine.hostname]);
+});
+
+test('null is no selection', async (t) => {
+  const driver = new PoolDriver(await start(t, 1));
+  await driver.apply(pools);
+  for (const [method, name, others] of [['adopt', 'machines', { zone: 'default' }], ['service', 'machines'], ['service', 'pools']]) {
+    await assert.rejects(driver[method](pools, { [name]: null, ...others }), { code: 'INVALID_INPUT', message: /null/ });
+  }
+});
+
+test('an unknown option fails before any request, even if it is undefined', async (t) => {
+  const simulator = await testbed.start({ virtualTime: true, environment: true });
+  t.after(() => simulator.stop());
+  const [clusterDriver, poolDriver] = [Driver.fromEnv(), PoolDriver.fromEnv()];
+  const { cluster, gateway, profile } = table.documents;
+  const calls = [
+    ...[cluster, gateway, profile, new DocumentSet([cluster])].flatMap((document) => [
+      (options) => clusterDriver.apply(document, options),
+      (options) => clusterDriver.delete(document, options),
+    ]),
+    (options) => clusterDriver.service('lab', {}, options),
+    (options) => poolDriver.service(pools, {}, options),
+    ...['apply', 'delete', 'destroy'].map((method) => (options) => poolDriver[method](pools, options)),
+  ];
+
+  for (const name of ['agreed', 'despite_blockers', 'approve_repave', 'wait_for_approval', 'ignore_blockers']) {
+    const expected = { code: 'INVALID_INPUT', message: new RegExp(`unknown option \`${name}\``) };
+    for (const call of calls) for (const value of [true, undefined]) await assert.rejects(call({ [name]: value }), expected);
+  }
+  for (const name of ['max_parallel', 'between_s', 'older_than_s', 'allow_power_cut']) {
+    await assert.rejects(poolDriver.service(pools, { [name]: 1 }), /unknown option/);
+  }
+  await assert.rejects(clusterDriver.repair('lab', { maxParallel: 2 }), /unknown option `maxParallel`/);
+  assert.deepEqual(await simulator.history(), []);
 });
 
 test('a timeout ends an operation and a wait on a silent server', async (t) => {

@@ -53,8 +53,7 @@ test('every option is declared and accepted in camel case', async (t) => {
   const missing = [];
   let count = 0;
   for (const { entry, owner, method, names } of declaredOptions()) {
-    // `despite_blockers` is a former name.
-    for (const name of names.filter((it) => /^[a-z].*_/.test(it) && it !== 'despite_blockers')) {
+    for (const name of names.filter((it) => /^[a-z].*_/.test(it))) {
       if (!names.includes(camel(name))) missing.push(`${owner}.${method}: ${name}`);
       else if (entry in clients && !HAS_NESTED_OPTIONS.includes(method)) {
         const call = `${owner}.${method === 'borrow' ? 'begin_loan' : snake(method)}`;

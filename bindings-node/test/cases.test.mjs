@@ -103,15 +103,13 @@ async function make(client, call, args) {
   return { status: value.status, json, text: value.text() };
 }
 
-/** The engine's functions take and give JSON text here, so that every byte is compared. */
 const functions = {
-  'lifecycle.validate': ({ desired }) => lifecycle.validateJson(JSON.stringify(desired)),
-  'lifecycle.admit': ({ request, world }) => lifecycle.admitJson(JSON.stringify(request), JSON.stringify(world)),
-  'lifecycle.decide': ({ world }) => lifecycle.decideJson(JSON.stringify(world)),
-  'lifecycle.preview': ({ world, request, options }) =>
-    lifecycle.previewJson(JSON.stringify(world), JSON.stringify(request ?? null), JSON.stringify(options ?? {})),
-  'lifecycle.plan_network': ({ input }) => lifecycle.planNetworkJson(JSON.stringify(input)),
-  'lifecycle.rebuilds': ({ before, after }) => lifecycle.rebuildsJson(JSON.stringify(before), JSON.stringify(after)),
+  'lifecycle.validate': ({ desired }) => lifecycle.validate(desired),
+  'lifecycle.admit': ({ request, world }) => lifecycle.admit(request, world),
+  'lifecycle.decide': ({ world }) => lifecycle.decide(world),
+  'lifecycle.preview': ({ world, request, options }) => lifecycle.preview(world, request, options),
+  'lifecycle.plan_network': ({ input }) => lifecycle.planNetwork(input),
+  'lifecycle.rebuilds': ({ before, after }) => lifecycle.rebuilds(before, after),
 };
 
 const sorted = (value) =>
@@ -212,7 +210,7 @@ const info = (error) => ({
   retryable: error.retryable, retry_after_ms: error.retryAfterMs, fields: error.fields, details: error.details,
 });
 
-function judge(expect, { value, error }, text) {
+function judge(expect, { value, error }) {
   if (expect.error) {
     assert.ok(error, `it must fail, and gave ${inspect(value)}`);
     assert.ok(error.code, `no error of ours: ${inspect(error)}`);
@@ -230,12 +228,11 @@ function judge(expect, { value, error }, text) {
   }
   if (error) throw error;
   if (expect.null) assert.equal(value ?? null, null, 'there must be no result');
-  if ('value' in expect) assert.equal(text ? value : canonical(value), canonical(expect.value));
-  if ('contains' in expect) contains(text ? JSON.parse(value) : value, expect.contains);
+  if ('value' in expect) assert.equal(canonical(value), canonical(expect.value));
+  if ('contains' in expect) contains(value, expect.contains);
   if ('length' in expect) {
-    const list = text ? JSON.parse(value) : value;
-    assert.ok(Array.isArray(list), 'it must be a list');
-    assert.equal(list.length, expect.length);
+    assert.ok(Array.isArray(value), 'it must be a list');
+    assert.equal(value.length, expect.length);
   }
 }
 
@@ -249,7 +246,7 @@ for (const file of files) {
       const { call, client = {}, args = {}, expect } = one;
       if (call.startsWith('lifecycle.')) {
         assert.ok(functions[call], `no such function: ${call}`);
-        judge(expect, await outcome(() => functions[call](args)), true);
+        judge(expect, await outcome(() => functions[call](args)));
         return;
       }
       const refused = one.server === 'refused';

@@ -1,4 +1,4 @@
-// Names that programs of earlier versions use.
+// Constants, aliases of fields, `ANY` and a timeout of zero in the MAAS client.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { inspect } from 'node:util';

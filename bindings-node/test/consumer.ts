@@ -109,7 +109,7 @@ export async function clusters(client: palette.Client, options: ClusterOptions):
 export async function driven(machines: Client, clusters: palette.Client): Promise<void> {
   const document = await ClusterDocument.read('cluster.yaml');
   const driver = new Driver(machines, clusters, { intervalMs: 5000 });
-  const creation = driver.create(document, { signal: AbortSignal.timeout(1000) });
+  const creation = driver.apply(document, { signal: AbortSignal.timeout(1000) });
   for await (const event of creation) {
     const any: Event = event;
     if (event.kind === 'progress') console.log(event.percent.toFixed(), any.at_ms);
@@ -117,26 +117,26 @@ export async function driven(machines: Client, clusters: palette.Client): Promis
     if (event.kind === 'progres') console.log(event);
   }
   const duration: number = (await creation).duration_s;
-  const plan: Plan = (await driver.previewUpdate(document)).plan;
+  const plan: Plan = (await driver.preview(document)).plan;
   const nodes: string[] = (await driver.preview(document)).replaces;
   const canBeApplied: boolean = (await driver.check(document)).ok;
   const kubeconfig: string = (await driver.kubeconfig('edge-lab')).expose();
   const described: ClusterDocument = await driver.describe('edge-lab');
   void [nodes, canBeApplied, kubeconfig, described.workers[0]?.size];
   const running: number = (await driver.status(document)).nodes.length;
-  const events: AsyncIterableIterator<Event> = driver.apply(document, { approve_repave: true, timeoutMs: 5000, signal: undefined }).events();
+  const events: AsyncIterableIterator<Event> = driver.apply(document, { approveRepave: true, timeoutMs: 5000, signal: undefined }).events();
   const deletion: DeletionPreview = await driver.previewDelete('edge-lab');
-  const operation: Promise<unknown> = driver.delete('edge-lab', { agreed: deletion, timeoutMs: 5000 });
+  const operation: Promise<unknown> = driver.delete('edge-lab', { plan: deletion, timeoutMs: 5000 });
   // @ts-expect-error what cannot be carried out has no agreement
-  driver.delete('edge-lab', { agreed: deletion.agreement });
+  driver.delete('edge-lab', { plan: deletion.agreement });
   // @ts-expect-error events are no promise
   const promised: Promise<unknown> = events;
   void [running, operation, promised];
   void [duration, plan.steps?.[0]?.actions, `${plan}`];
   // @ts-expect-error the other way round
   new Driver(clusters, machines);
-  // @ts-expect-error no option of an update
-  driver.update(document, { aprove_repave: true });
+  // @ts-expect-error no option of `apply`
+  driver.apply(document, { aprove_repave: true });
 }
 
 /** Options that a program has, or has not. */
@@ -150,7 +150,7 @@ export async function unset(client: Client, given: { signal?: AbortSignal; serie
 
 export async function pooled(client: Client): Promise<string[]> {
   const keeper = new PoolDriver(client, { isReady: (machine) => machine.zone === 'a', beforeRelease: async (machine) => console.log(machine.name) });
-  for await (const event of keeper.watch('pools.yaml')) console.log(event.at_ms);
+  for await (const event of keeper.reconcile('pools.yaml')) console.log(event.at_ms);
   // @ts-expect-error neither true nor false
   new PoolDriver(client, { isReady: () => 'yes' });
   return keeper.beginMaintenance({ zone: 'a' });
@@ -189,7 +189,7 @@ export async function typedAtFirstTry(client: Client, clusters: palette.Client):
 
   const cluster = clusters.cluster(await clusters.clusters.get('edge-lab'));
   await cluster.update({ description: 'in the lab' });
-  await cluster.waitReady();
+  await cluster.waitRunningAndHealthy();
   void [await cluster.nodes(), await cluster.kubeconfig(), await cluster.events(), await cluster.profiles()];
   await cluster.delete();
   await cluster.waitDeleted();
@@ -212,4 +212,14 @@ export async function camelCaseOptions(machines: maas.Machines, accounts: palett
   await machines.allocate({ minCpu: 'four' });
   // @ts-expect-error The key is required in either spelling.
   await accounts.validate({ endpoint: 'url' });
+}
+
+export async function poolOfNode(client: Client): Promise<string | undefined> {
+  const node = await client.nodes.get('p77gwg');
+  // @ts-expect-error A device or a controller can be in no resource pool.
+  void node.pool.name;
+  // @ts-expect-error A resource pool has no such field.
+  void node.pool?.nam;
+  void client.machine(node);
+  return node.pool?.name;
 }

@@ -15,7 +15,7 @@ describe('deploying', () => {
   test('deploys the requested number of machines, or reports how many are missing', async () => {
     await bed.failNextDeploy('node01', 'no DHCP answer');
     const deployment = { distro_series: 'jammy' };
-    const done = await client.machines.deploy(2, { machines: { hostname: ['node01', 'node02', 'node03'] }, deployment, at_once: 1 });
+    const done = await client.machines.deploy(2, { machines: { hostname: ['node01', 'node02', 'node03'] }, deployment, concurrency: 1 });
     assert.deepEqual(done.machines.map((machine) => machine.hostname).sort(), ['node02', 'node03']);
     assert.deepEqual(done.failed.map((failure) => [failure.hostname, failure.reason]), [['node01', 'no DHCP answer']]);
 

@@ -53,7 +53,7 @@ for (const isListed of [false, true]) {
       for (const [method, kinds] of listMethods(backEnd, driver)) {
         for (const [kind, argument] of candidates) {
           if (kinds.includes(kind) !== isListed) continue;
-          const isEndless = ['reconcile', 'watch'].includes(method);
+          const isEndless = method === 'reconcile';
           const call = (second) => driver[method](argument, second);
           const accepted = await isAccepted(() => (isEndless ? startAndStop(call) : call(secondArguments[method])));
           if (accepted !== isListed) wrong.push(`${method}(${kind})`);

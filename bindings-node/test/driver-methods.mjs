@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'arguments-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
 export const secondArguments = {
-  forceDelete: { reason: 'a test' }, installGateway: join(folder, 'manifest.yaml'), scale: 1, remove: 'node01', readmit: 'node01',
+  forceDelete: { reason: 'a test' }, scale: 1, remove: 'node01', readmit: 'node01',
   previewScale: 1, resizeGateway: 1, previewResizeGateway: 1, replace: { pool: 'workers' }, previewReplace: { pool: 'workers' },
   disown: 'node01', previewDisown: 'node01', adopt: { machines: ['node01'] }, previewAdopt: { machines: ['node01'] },
 };

@@ -42,15 +42,15 @@ describe('documents', () => {
     assert.deepEqual(JSON.parse(JSON.stringify(document)), { ...document });
     assert.deepEqual(document.warnings, []);
     const driver = new Driver(new maas.Client('http://127.0.0.1:1/MAAS', 'a:b:c'), new palette.Client('http://127.0.0.1:1', 'key'));
-    await assert.rejects(driver.create(copy), /cluster\.yaml:\d+:\d+ \/workers\/0\/size/);
-    for (const ask of [driver.create, driver.preflight]) {
+    await assert.rejects(driver.apply(copy), /cluster\.yaml:\d+:\d+ \/workers\/0\/size/);
+    for (const ask of [driver.apply, driver.check]) {
       await assert.rejects(ask.call(driver, 'cluster.yaml'), /ClusterDocument\.read/);
       await assert.rejects(ask.call(driver, ClusterDocument.read('cluster.yaml')), /expected a ClusterDocument, not a promise/);
       await assert.rejects(ask.call(driver, document, { timeout: 5 }), /unknown option `timeout`\n  hint: .*`signal`/);
     }
-    await assert.rejects(driver.update(document, { aprove: true }), /aprove/);
-    await assert.rejects(driver.update({ ...document, workers: undefined }), /\/workers is undefined/);
-    await assert.rejects(driver.guideGateway(), /`ask` must be a function/);
+    await assert.rejects(driver.apply(document, { aprove: true }), /aprove/);
+    await assert.rejects(driver.apply({ ...document, workers: undefined }), /\/workers is undefined/);
+    await assert.rejects(driver.gatewayWizard(), /`ask` must be a function/);
     await assert.rejects(driver.delete(''), /expected a cluster name/);
     await assert.rejects(driver.forceDelete('x'), /`reason` is missing/);
     assert.throws(() => new ClusterDocument('cluster.yaml'), /ClusterDocument\.read/);
@@ -87,11 +87,11 @@ describe('on a testbed', () => {
   });
 
   test('the life of a cluster', async () => {
-    const preflight = await driver.preflight(document);
+    const preflight = await driver.check(document);
     assert.ok(preflight.checks.every((check) => check.outcome === 'passed'), String(preflight));
     assert.match(inspect(preflight), /Machines/);
 
-    const creation = driver.create(document);
+    const creation = driver.apply(document);
     const percents = [];
     for await (const event of creation) if (event.kind === 'progress') percents.push(event.percent);
     assert.equal(percents.at(-1), 100);
@@ -99,16 +99,18 @@ describe('on a testbed', () => {
     const created = await creation;
     assert.equal(created.look.state, 'Running');
     assert.equal(await creation, created, 'the result can be had again');
-    await assert.rejects(driver.create(document), { name: 'RefusedError' });
+    const again = await driver.apply(document);
+    assert.deepEqual([created.is_new, again.is_new, again.uid, again.changes], [true, false, created.uid, []]);
 
     const wanted = document.copy();
     wanted.workers[0].size = 3;
-    const preview = await driver.previewUpdate(wanted);
+    const preview = await driver.preview(wanted);
     assert.deepEqual(preview.changes.map((change) => change.pool), ['workers']);
     assert.match(`${preview.plan}`, /^Plan \(Cluster API rules\): feasible/);
     assert.deepEqual(Object.keys(preview.plan).filter((key) => typeof preview.plan[key] === 'function'), []);
-    const updated = await driver.update(wanted);
-    assert.deepEqual(updated.comparison.observed.new_nodes, { 'edge-lab/workers': 1 });
+    const updated = await driver.apply(wanted);
+    const added = updated.look.nodes.filter((node) => created.look.nodes.every(({ name }) => name !== node.name));
+    assert.deepEqual(added.map((node) => node.pool), ['workers']);
     assert.deepEqual((await driver.delete(document.name)).leftovers, []);
     assert.deepEqual(await bed.leftovers(), []);
   });
@@ -119,7 +121,6 @@ describe('on a testbed', () => {
     assert.equal((await driver.check(document)).ok, true);
     assert.equal((await driver.apply(document)).is_new, true);
     assert.equal((await driver.check(document)).ok, true);
-    assert.equal((await driver.preflight(document)).ok, false, 'only a creation needs its name to be free');
 
     const described = await driver.describe('edge-lab');
     assert.ok(described instanceof ClusterDocument);
@@ -145,20 +146,20 @@ describe('on a testbed', () => {
 
   test('an operation ends when its own time is over, or by a signal beside its other options', async () => {
     await assert.rejects(driver.apply(document, { timeoutMs: 60_000 }), (error) => error.code === 'TIMEOUT' && error.details.created.length > 0);
-    await assert.rejects(driver.apply(document, { approve_repave: true, signal: AbortSignal.timeout(20) }), { name: 'AbortError' });
+    await assert.rejects(driver.apply(document, { approveRepave: true, signal: AbortSignal.timeout(20) }), { name: 'AbortError' });
     await assert.rejects(driver.apply(document, { timeoutMs: 'long' }), { code: 'INVALID_INPUT', message: /timeoutMs/ });
     await assert.rejects(driver.apply(document, { timeout: 5 }), { code: 'INVALID_INPUT', message: /`?timeout`?/ });
   });
 
   test('a signal stops an operation, which then says what exists', async () => {
     const controller = new AbortController();
-    const creation = driver.create(document, { signal: controller.signal });
+    const creation = driver.apply(document, { signal: controller.signal });
     const watching = (async () => {
       for await (const event of creation) if (event.kind === 'created' && event.resource.kind === 'cluster') controller.abort(new Error('enough'));
     })();
     await assert.rejects(watching, (error) => {
       assert.deepEqual([error.name, error.code, error.cause.message], ['AbortError', 'ABORT_ERR', 'enough']);
-      assert.match(error.message, /create was stopped.*\ncluster edge-lab .*: to delete it and release its machines, use `delete`/);
+      assert.match(error.message, /apply was stopped.*\ncluster edge-lab .*: to delete it and release its machines, use `delete`/);
       assert.ok(error.created.some((resource) => resource.kind === 'cluster'));
       return true;
     });
@@ -171,13 +172,13 @@ describe('on a testbed', () => {
   test('what is thrown within the loop comes out, and what exists is named', async () => {
     const warned = new Promise((resolve) => process.once('warning', resolve));
     await assert.rejects(async () => {
-      for await (const event of driver.create(document)) if (event.kind === 'created') throw new RangeError('mine');
+      for await (const event of driver.apply(document)) if (event.kind === 'created') throw new RangeError('mine');
     }, { message: 'mine' });
-    assert.match((await warned).message, /create was stopped before it finished\. Current state:\n/);
+    assert.match((await warned).message, /apply was stopped before it finished\. Current state:\n/);
   });
 
   test('an operation that is stopped while the loop is busy does not look like a success', async () => {
-    const creation = driver.create(document);
+    const creation = driver.apply(document);
     await assert.rejects(async () => {
       for await (const event of creation) {
         if (event.kind === 'created') creation.stop();
@@ -187,9 +188,9 @@ describe('on a testbed', () => {
   });
 
   test('events and result can be awaited together, and the next call takes up what was left', async () => {
-    const left = driver.create(document);
+    const left = driver.apply(document);
     for await (const event of left) if (event.kind === 'created' && event.resource.kind === 'cluster') break;
-    const again = driver.update(document);
+    const again = driver.apply(document);
     const watching = (async () => {
       let events = 0;
       for await (const _ of again) events++;
@@ -202,9 +203,13 @@ describe('on a testbed', () => {
   });
 
   test('two operations on one cluster at once', async () => {
-    const both = await Promise.allSettled([driver.create(document), driver.create(document)]);
-    assert.deepEqual(both.map((outcome) => outcome.status).toSorted(), ['fulfilled', 'rejected']);
-    assert.match(both.find((outcome) => outcome.status === 'rejected').reason.message, /edge-lab/);
+    const both = await Promise.allSettled([driver.apply(document), driver.apply(document)]);
+    const [created, other] = both[0].value?.is_new ? both : both.toReversed();
+    assert.equal(created.value?.is_new, true);
+    // The other operation waits for the same cluster, or fails if it tried to create one too.
+    if (other.status === 'rejected') assert.match(other.reason.message, /edge-lab/);
+    else assert.deepEqual([other.value.is_new, other.value.uid], [false, created.value.uid]);
+    assert.deepEqual((await bed.leftovers()).filter(({ kind }) => kind === 'cluster').map(({ name }) => name), ['edge-lab']);
   });
 });
 
@@ -221,7 +226,7 @@ function run(program) {
 }
 
 test('an operation that nobody awaits is carried out all the same', () => {
-  const { status, stdout, stderr } = run("driver.create(document); process.on('exit', () => console.log(bed.clock.now() > 0));");
+  const { status, stdout, stderr } = run("driver.apply(document); process.on('exit', () => console.log(bed.clock.now() > 0));");
   assert.deepEqual([status, stdout], [0, 'true'], stderr);
   assert.doesNotMatch(stderr, /palette-maas/);
   const failed = run("driver.delete('nobody');");
@@ -231,7 +236,7 @@ test('an operation that nobody awaits is carried out all the same', () => {
 
 test('a process that ends under an operation names what it leaves', () => {
   for (const end of ['process.exit(3)', "throw new Error('mine')"]) {
-    const { status, stderr } = run(`for await (const event of driver.create(document)) if (event.kind === 'created' && event.resource.kind === 'cluster') ${end};`);
+    const { status, stderr } = run(`for await (const event of driver.apply(document)) if (event.kind === 'created' && event.resource.kind === 'cluster') ${end};`);
     assert.notEqual(status, 0);
     assert.equal(stderr.match(/cluster edge-lab \(/g)?.length, 1, stderr);
   }

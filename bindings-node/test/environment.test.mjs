@@ -147,7 +147,7 @@ describe('beside a region that the shell names', () => {
     };
     const ask = (env) => inWorker({ ...process.env, ...env }, `
       const gateways = new driver.Driver(new maas.Client(), new palette.Client());
-      return JSON.stringify(await gateways.preflightGateway(${JSON.stringify(document)}));`);
+      return JSON.stringify(await gateways.check(${JSON.stringify(document)}));`);
     assert.match(await ask({}), /environment variable GATEWAY_KEY".*the variable is not set/);
     const found = await ask({ GATEWAY_KEY: production.maasApiKey });
     assert.match(found, /^\{.*checks/);

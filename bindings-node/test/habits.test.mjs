@@ -1,7 +1,6 @@
 // What people write without looking anything up: it works, or an error says what is meant.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -65,22 +64,10 @@ describe('on simulated servers', () => {
       assert.ok(minutes >= 10 && minutes < 30, `${minutes} minutes`);
     });
 
-    test('count seconds under the names of earlier releases', async () => {
-      const minutes = 60 * (await hoursOf({ ...options(), free_timeout: 600 }));
-      assert.ok(minutes >= 10 && minutes < 30, `${minutes} minutes`);
-    });
-
-    test('are warned of where seconds were probably taken for milliseconds', async () => {
-      const warned = once(process, 'warning');
-      assert.ok((await hoursOf({ ...options(), free_timeout: 10_800 })) >= 3);
-      assert.match((await warned)[0].message, /`free_timeout` is in seconds, so 10800 means 3\.0 hours; for milliseconds, use `free_timeout_ms`/);
-    });
-
-    test('are refused where seconds were taken for milliseconds', async () => {
-      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60_000 }, { timeoutMs: 60_000 }), {
-        code: 'INVALID_INPUT', message: /`free_timeout` is in seconds, so 60000 means 16\.7 hours\n  hint: use `free_timeout_ms`, which is in milliseconds/,
-      });
-      await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60, free_timeout_ms: 60_000 }), /cannot both be set/);
+    test('are refused without a unit in their name, or as text', async () => {
+      for (const name of ['free_timeout', 'freeTimeout']) {
+        await assert.rejects(client.machines.deployAny({ ...options(), [name]: 600 }), { code: 'INVALID_INPUT', message: /free_timeout_ms|freeTimeoutMs/ });
+      }
       await assert.rejects(client.machines.deployAny({ ...options(), free_timeout_ms: '1m' }), /`free_timeout_ms` must be a number/);
       await assert.rejects(client.machines.deployAny({ ...options(), freeTimeoutMs: 60_000 }), /no machine became free within 1m/);
     });

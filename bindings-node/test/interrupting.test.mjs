@@ -19,7 +19,7 @@ describe('ending a call that changes something', () => {
   });
   beforeEach(async () => {
     await bed.clearFaults();
-    await bed.orderFault({ method: 'POST', path: '*/machines/', kind: 'delay', ms: 60_000 });
+    await bed.injectFault({ method: 'POST', path: '*/machines/', kind: 'delay', ms: 60_000 });
   });
   after(() => bed.stop());
 
@@ -62,7 +62,7 @@ describe('ending a call that changes something', () => {
   });
 
   test('each of several calls on one signal says what it left itself', async () => {
-    await bed.orderFault({ method: '*', path: '*', kind: 'delay', ms: 60_000 });
+    await bed.injectFault({ method: '*', path: '*', kind: 'delay', ms: 60_000 });
     const warned = [];
     const listen = ({ message }) => warned.push(message);
     process.on('warning', listen);
@@ -103,7 +103,7 @@ describe('ending a call that changes something', () => {
   });
 
   test('what has changed nothing adds nothing', async () => {
-    await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'delay', ms: 60_000 });
+    await bed.injectFault({ method: 'GET', path: '*/zones/', kind: 'delay', ms: 60_000 });
     const read = AbortSignal.timeout(100);
     await assert.rejects(client.zones.list({ signal: read }), (error) => error === read.reason && !('hint' in error) && !/OUTCOME/.test(error.message));
     const before = AbortSignal.abort();

@@ -41,8 +41,8 @@ describe('logging', () => {
   test('retries are told while they happen, and how it ended', async () => {
     const seen = [];
     setLogger(({ message, fields }) => seen.push([message, fields.code, Date.now()]));
-    await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 503, retry_after: 1, count: 1 });
-    await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 404, count: 1 });
+    await bed.injectFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 503, retry_after: 1, count: 1 });
+    await bed.injectFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 404, count: 1 });
     await assert.rejects(client.zones.list(), { code: 'NOT_FOUND', attempts: 2 });
     assert.deepEqual(seen.map(([message, code]) => [message, code]), [['retrying', 'UNAVAILABLE'], ['call ended', 'NOT_FOUND']]);
     assert.ok(seen[1][2] - seen[0][2] > 500, 'the first was told before the second attempt');
@@ -80,7 +80,7 @@ describe('logging', () => {
       { kind: 'refuse' },
     ]) {
       await bed.clearFaults();
-      await bed.orderFault({ method: '*', path: '/MAAS/*', ...fault });
+      await bed.injectFault({ method: '*', path: '/MAAS/*', ...fault });
       await assert.rejects(stranger.zones.list());
       await assert.rejects(stranger.machine('p77gwg').deploy({ user_data: `password: ${SECRET}` }));
       await assert.rejects(stranger.call('POST', `files/${SECRET}/`, { form: { password: SECRET } }));

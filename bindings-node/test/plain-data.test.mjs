@@ -78,7 +78,7 @@ describe('on simulated servers', () => {
     'options of manifests': [{ namespace: 'x' }, async (given) => clusterApi.manifests({}, given)],
     'a request to the engine': [{ now_ms: 0 }, async (given) => lifecycle.decide(given)],
     'options of a testbed': [{ speed: 5 }, async (given) => (await testbed.start(given)).stop()],
-    'a fault': [{ method: 'GET', path: '/nowhere', kind: 'refuse' }, (given) => servers.orderFault(given).then(() => servers.clearFaults())],
+    'a fault': [{ method: 'GET', path: '/nowhere', kind: 'refuse' }, (given) => servers.injectFault(given).then(() => servers.clearFaults())],
   };
 
   for (const [place, [fields, give]] of Object.entries(places)) {

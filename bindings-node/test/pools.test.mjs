@@ -116,8 +116,7 @@ test('machines are removed, left alone and kept', async () => {
   assert.deepEqual(await driver.beginMaintenance(name), [name]);
   assert.deepEqual(await driver.endMaintenance({ machine: name }), [name]);
   await driver.remove('lab', name);
-  for await (const event of driver.watch(document())) {
-    // Scripts written for release 0.1.0 stop at this phrase.
+  for await (const event of driver.reconcile(document())) {
     assert.equal(String(event).includes('all is as described'), event.up_to_date === true, String(event));
     if (event.up_to_date) break;
   }
@@ -128,7 +127,7 @@ test('machines are removed, left alone and kept', async () => {
   assert.equal(await driver.scale('lab', 1), 'storage');
   await driver.apply(document({ min_size: 1, max_size: 3 }));
   assert.equal((await driver.status('lab')).nodes.length, 1);
-  await assert.rejects(driver.watch('nowhere.yaml'), /nowhere\.yaml/);
+  await assert.rejects(driver.reconcile('nowhere.yaml'), /nowhere\.yaml/);
   await driver.delete('lab');
 });
 

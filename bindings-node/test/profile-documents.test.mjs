@@ -26,11 +26,11 @@ test('a profile document is applied, described and deleted', async (t) => {
   assert.ok((await driver.check(profile)).ok);
   const preview = await driver.preview(profile);
   assert.match(String(preview), /charts.cilium.hubble.enabled: false → true/);
-  assert.ok((await driver.apply(profile, { agreed: preview })).is_new);
+  assert.ok((await driver.apply(profile, { plan: preview })).is_new);
   assert.deepEqual((await driver.describeProfile('base')).packs[2].patch, profile.packs[2].patch);
   assert.deepEqual((await driver.preview({ ...(await driver.describe(profile)) })).changes, []);
   await assert.rejects(driver.status(profile), /describes a cluster profile, not a cluster/);
-  const deleted = await driver.delete(profile, { agreed: await driver.previewDelete(profile) });
+  const deleted = await driver.delete(profile, { plan: await driver.previewDelete(profile) });
   assert.equal(String(deleted), 'cluster profile base 1.0.0 was deleted');
 });
 

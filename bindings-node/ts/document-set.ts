@@ -13,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type WindowOptions } from './operation-options.js';
+import { APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
@@ -51,14 +51,14 @@ export interface SetScheduleOptions {
 }
 
 /** Options for deleting a {@link DocumentSet}. `timeoutMs` applies to each document. */
-export interface SetLimits extends SetScheduleOptions, Omit<OperationLimits, 'plan' | 'agreed'> {
+export interface SetLimits extends SetScheduleOptions, Omit<OperationLimits, 'plan'> {
   /** The approved plan. If the operation would change anything beyond it, it fails with `PLAN_CHANGED`. */
   plan?: SetPlan;
 }
 
 /** Options for applying a {@link DocumentSet}. `maxLost` limits the whole run. */
 export interface SetApplyOptions
-  extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan' | 'agreed' | 'despite_blockers'> {}
+  extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan'> {}
 
 /** Options for {@link DocumentSet.read}. */
 export interface ReadOptions extends OperationOptions {
@@ -194,10 +194,7 @@ export function setPreviewArgument(
 
 const SET_OPTIONS = {
   delete: ['signal', 'timeoutMs', 'plan', 'concurrency', 'failFast'],
-  apply: [
-    'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig',
-    'approve_repave', 'wait_for_approval', 'ignore_blockers', 'concurrency', 'failFast',
-  ],
+  apply: APPLY_OPTIONS,
 };
 
 /** @internal Starts applying or deleting a set. Later objects in `options` override earlier ones. */

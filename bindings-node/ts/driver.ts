@@ -10,17 +10,17 @@ import { ClusterDocument, type ClusterInput, GatewayDocument, type GatewayDocume
 import { runQuery, watchClients } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type {
-  AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayQuestion,
+  AppliedCluster, ClusterPreview, DeletedCluster, DeletionPreview, GatewayQuestion,
   GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, MachineSet, ObservedNode,
-  Preflight, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview, World,
+  Preflight, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, World,
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { environment, lifecycle, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, FORMER_APPROVALS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions,
-  rejectUnknown, splitLimits, type UpdateOptions,
+  APPLY_LIMITS, APPLY_OPTIONS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions,
+  rejectUnknown, splitLimits,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
@@ -30,18 +30,16 @@ import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions,
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, type DescriptiveField, GatewayDocument, type GatewayDocumentInput, ProfileDocument, type ProfileDocumentInput, type WithPatches, type WithUndefined, Written } from './documents.js';
-export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, UpdateOptions } from './operation-options.js';
+export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions } from './operation-options.js';
 export { Operation, OperationStopped } from './operation.js';
 export type { DocumentCheck, DocumentKind, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type {
-  SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, Comparison, CreatedCluster, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
-  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
+  SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
+  Preflight, Problem, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 export type { AppliedProfile, DeletedProfile, PackManifest, PackValueChange, ProfileChange, ProfilePack, ProfilePreview, VariableDefinition } from './lifecycle-types.js';
 export type { HeldMachine, HolderKind, MachineHolders } from './lifecycle-types.js';
 export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
-// Former names.
-export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
   AddonProfile, BindingSubject, NamespaceDocument, ProfileScope, RoleBindingDocument, SecretVariable,
@@ -57,10 +55,10 @@ export const BACK: unique symbol = Symbol('back');
 export type ListedCluster = Cluster | ClusterSummary;
 
 /** Options for {@link Driver.upgradeGateway}. */
-export type GatewayUpgradeOptions = Pick<UpdateOptions, 'ignoreBlockers' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+export type GatewayUpgradeOptions = Pick<ApplyOptions, 'ignoreBlockers' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
 
 /** Options for {@link Driver.scale}. You can omit `pool` if the cluster has only one worker pool. */
-export type ScaleOptions = { pool?: string } & Pick<UpdateOptions, 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+export type ScaleOptions = { pool?: string } & Pick<ApplyOptions, 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
 
 /** The nodes that {@link Driver.replace} replaces. Set either `nodes` or `pool`. */
 export interface ReplaceSelection {
@@ -76,7 +74,7 @@ export interface ReplaceSelection {
 }
 
 /** Options for {@link Driver.replace}. */
-export type ReplaceOptions = ReplaceSelection & Pick<UpdateOptions, 'approveRepave' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+export type ReplaceOptions = ReplaceSelection & Pick<ApplyOptions, 'approveRepave' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
 
 const SELECTION = ['nodes', 'pool', 'keepOut'];
 
@@ -93,7 +91,9 @@ function withLimits(document: object, own: object, options?: OperationOptions, e
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (CLUSTER_LIMITS.includes(name) ? limits : others)[name] = value;
-  rejectUnknown(givenNames(others), [...APPROVALS, ...FORMER_APPROVALS, ...CLUSTER_LIMITS, ...(extra.length > 0 ? ['manifest', 'bootstrapKubeconfig'] : [])], 'apply');
+  // An option for another kind of document may be `undefined`. An unknown one may not, because it can be meant as a limit.
+  const names = [...givenNames(others), ...Object.keys(others).filter((name) => !APPLY_OPTIONS.includes(name))];
+  rejectUnknown(names, [...APPROVALS, ...CLUSTER_LIMITS, ...(extra.length > 0 ? ['manifest', 'bootstrapKubeconfig'] : [])], 'apply');
   return { given: [written(document), withSnakeCase(others, APPROVALS), ...extra], options: limits, known: CLUSTER_LIMITS };
 }
 
@@ -272,16 +272,6 @@ export class Driver {
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
-  /**
-   * Checks a cluster that must not exist yet. Prefer {@link Driver.check}, which also accepts an existing cluster.
-   *
-   * @hidden
-   * @deprecated Use `check()`.
-   */
-  async preflight(document: ClusterInput, options?: OperationOptions): Promise<Preflight> {
-    return this.#ask('preflight', 'Preflight', written(document), options);
-  }
-
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
   preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
   /** Returns what applying a profile document would publish, without changing anything. */
@@ -299,16 +289,6 @@ export class Driver {
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
     }
     return this.#ask('preview', kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
-  }
-
-  /**
-   * Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster.
-   *
-   * @hidden
-   * @deprecated Use `preview()`.
-   */
-  async previewUpdate(document: ClusterInput, options?: OperationOptions): Promise<UpdatePreview> {
-    return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
 
   /** Exports an installed gateway as a document, which refers to environment variables for its secrets. */
@@ -426,28 +406,6 @@ export class Driver {
       const limits = { ...call.options, bootstrapKubeconfig };
       return { ...call, options: limits, known: [...CLUSTER_LIMITS, 'bootstrapKubeconfig'] };
     });
-  }
-
-  /**
-   * Creates a cluster that must not exist yet, and waits for it. Prefer {@link Driver.apply}, which can also resume.
-   *
-   * @hidden
-   * @deprecated Use `apply()`.
-   */
-  create(document: ClusterInput, options?: OperationLimits): Operation<CreatedCluster> {
-    return new Operation(this.#native, 'create', 'CreatedCluster', () => ({ given: written(document), options, known: LIMITS }));
-  }
-
-  /**
-   * Updates an existing cluster, and waits for it. Prefer {@link Driver.apply}, which replaces no node without approval.
-   *
-   * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
-   *
-   * @hidden
-   * @deprecated Use `apply()`.
-   */
-  update(document: ClusterInput, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
-    return new Operation(this.#native, 'update', 'UpdatedCluster', () => withLimits(document, update, options));
   }
 
   /** Deletes one version of a cluster profile, given by its document or as `'base@1.2.0'`. Fails if clusters use it. */
@@ -652,16 +610,6 @@ export class Driver {
   }
 
   /**
-   * Checks a gateway document. Prefer {@link Driver.check}, which does the same.
-   *
-   * @hidden
-   * @deprecated Use `check()`.
-   */
-  async preflightGateway(gateway: GatewayDocumentInput, options?: OperationOptions): Promise<Preflight> {
-    return this.#ask('preflight_gateway', 'Preflight', written(gateway), options);
-  }
-
-  /**
    * Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
    *
    * Each prompt offers the choices that exist in your environment. `ask` is called with each prompt, including the
@@ -682,42 +630,12 @@ export class Driver {
   }
 
   /**
-   * The former name of `gatewayWizard`.
-   *
-   * @hidden
-   * @deprecated Use `gatewayWizard()`.
-   */
-  async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
-    return this.gatewayWizard(ask, options);
-  }
-
-  /**
    * Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
    *
    * Covers the current Palette CLI and the 2021 installer container.
    */
   async vendorInstallers(gateway: GatewayDocumentInput, options?: OperationOptions): Promise<string[]> {
     return this.#ask('vendor_installers', 'string', written(gateway), options);
-  }
-
-  /**
-   * Installs a gateway, which takes about 40 minutes. Prefer {@link Driver.apply}, which also accepts a gateway.
-   *
-   * If the document has changed, this call replaces the nodes of a running gateway **without approval**. Use
-   * {@link Driver.apply} to require `approveRepave`.
-   *
-   * `manifest` is the path to write the installer manifest to. The file contains secrets. When you receive the
-   * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind
-   * create cluster` is enough.
-   *
-   * @hidden
-   * @deprecated Use `apply()`.
-   */
-  installGateway(gateway: GatewayDocumentInput, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
-    return new Operation(this.#native, 'install_gateway', 'InstalledGateway', () => {
-      if (typeof manifest !== 'string') throw invalidInput('`manifest` must be a file path, as a string');
-      return { given: [written(gateway), manifest], options, known: LIMITS };
-    });
   }
 
   async #ask<T>(name: string, kind: string, given: object | string | null, options?: OperationOptions): Promise<T> {

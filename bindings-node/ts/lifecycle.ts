@@ -8,9 +8,7 @@
  * console.log(lifecycle.canDelete('provisioning'));
  * ```
  *
- * Each function takes plain objects. The `…Json` variants take and return JSON text. The JSON output is
- * canonical: keys are sorted, and whitespace and default values are omitted. It is byte-identical in Rust, Python and
- * Node.
+ * Each function takes and returns plain objects.
  */
 
 import './external.js';
@@ -34,19 +32,14 @@ import { inWordsToo } from './words.js';
 
 export type * from './lifecycle-types.js';
 
-/** Calls an engine function, and returns the JSON text inside its `{"value": …}` envelope. */
-function run(name: string, arguments_: string[]): string {
-  for (const argument of arguments_) {
-    if (typeof argument !== 'string') throw invalidInput(`${name}: expected JSON text, not ${typeof argument}`);
-  }
-  const envelope = lifecycle(name, arguments_);
-  if (envelope.startsWith('{"error"')) open(envelope);
-  return envelope.slice('{"value":'.length, -1);
+/** Calls an engine function with the JSON text of each argument. */
+function run<T>(name: string, ...arguments_: string[]): T {
+  return open(lifecycle(name, arguments_)) as T;
 }
 
 /** Calls one of the engine's short calls, whose result has the type `kind`. */
 function callEngine<T>(name: string, kind: string, arguments_: object): T {
-  return inWordsToo(kind, JSON.parse(run(name, [stringify(arguments_)])) as T);
+  return inWordsToo(kind, run<T>(name, stringify(arguments_)));
 }
 
 function documentArgument(name: string, document: WorldSource): object {
@@ -224,17 +217,7 @@ export function checkPool(role: PoolRole, size: number, strategy: Strategy = 'ex
 
 /** Validates a desired state on its own, without the observed state, and returns any errors and warnings. */
 export function validate(desired: Desired): Finding[] {
-  return inWordsToo('Finding', JSON.parse(validateJson(stringify(desired))) as Finding[]);
-}
-
-/**
- * Validates a desired state as {@link validate} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `validate()`.
- */
-export function validateJson(desired: string): string {
-  return run('validate', [desired]);
+  return inWordsToo('Finding', run<Finding[]>('validate', stringify(desired)));
 }
 
 /**
@@ -243,17 +226,7 @@ export function validateJson(desired: string): string {
  * The result covers both the steady state and the peak of a rolling update.
  */
 export function planNetwork(input: NetworkInput): NetworkPlan {
-  return inWordsToo('NetworkPlan', JSON.parse(planNetworkJson(stringify(input))) as NetworkPlan);
-}
-
-/**
- * Calculates the IP addresses needed as {@link planNetwork} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `planNetwork()`.
- */
-export function planNetworkJson(input: string): string {
-  return run('plan_network', [input]);
+  return inWordsToo('NetworkPlan', run<NetworkPlan>('plan_network', stringify(input)));
 }
 
 /**
@@ -263,17 +236,7 @@ export function planNetworkJson(input: string): string {
  * error also has `hint`, `details` and sometimes `retryAfterMs`.
  */
 export function admit(request: Request, world: World): Admission {
-  return inWordsToo('Admission', JSON.parse(admitJson(stringify(request), stringify(world))) as Admission);
-}
-
-/**
- * Checks whether a request is allowed as {@link admit} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `admit()`.
- */
-export function admitJson(request: string, world: string): string {
-  return run('admit', [request, world]);
+  return inWordsToo('Admission', run<Admission>('admit', stringify(request), stringify(world)));
 }
 
 /**
@@ -281,17 +244,7 @@ export function admitJson(request: string, world: string): string {
  * the actions.
  */
 export function decide(world: World): Decision {
-  return JSON.parse(decideJson(stringify(world))) as Decision;
-}
-
-/**
- * Returns a cluster's next actions as {@link decide} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `decide()`.
- */
-export function decideJson(world: string): string {
-  return run('decide', [world]);
+  return run<Decision>('decide', stringify(world));
 }
 
 /**
@@ -300,17 +253,7 @@ export function decideJson(world: string): string {
  * The plan lists the steps, machines, availability, duration, risks and alternatives. It prints as a table.
  */
 export function preview(world: World, request: Request | null = null, options: AnyCase<PreviewOptions> = {}): Plan {
-  return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(withSnakeCase(options)))) as Plan);
-}
-
-/**
- * Returns the plan for a request as {@link preview} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `preview()`.
- */
-export function previewJson(world: string, request = 'null', options = '{}'): string {
-  return run('preview', [world, request, options]);
+  return inWordsToo('Plan', run<Plan>('preview', stringify(world), stringify(request), stringify(withSnakeCase(options))));
 }
 
 /**
@@ -319,17 +262,7 @@ export function previewJson(world: string, request = 'null', options = '{}'): st
  * The comparison is semantic: list order, SSH key comments and line endings do not cause a replacement.
  */
 export function rebuilds(before: ClusterDocument, after: ClusterDocument): Rebuild[] {
-  return JSON.parse(rebuildsJson(stringify(before), stringify(after))) as Rebuild[];
-}
-
-/**
- * Reports whether a change replaces nodes as {@link rebuilds} does, but takes and returns JSON text.
- *
- * @hidden
- * @deprecated Use `rebuilds()`.
- */
-export function rebuildsJson(before: string, after: string): string {
-  return run('rebuilds', [before, after]);
+  return run<Rebuild[]>('rebuilds', stringify(before), stringify(after));
 }
 
 /**
@@ -338,5 +271,5 @@ export function rebuildsJson(before: string, after: string): string {
  * MAAS does not know which node uses the machine, so set `owner` on each machine that you have allocated.
  */
 export function machineFromMaas(machine: MaasMachine): Machine {
-  return JSON.parse(run('machine_from_maas', [JSON.stringify({ machine })])) as Machine;
+  return run<Machine>('machine_from_maas', JSON.stringify({ machine }));
 }

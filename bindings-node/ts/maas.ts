@@ -25,7 +25,7 @@ export interface AnyCall {
   body?: string | Uint8Array | undefined;
   /** The content type of `body`. Default `application/octet-stream`. */
   contentType?: string | undefined;
-  /** @hidden The former name of `contentType`. */
+  /** The same as `contentType`, in snake case. */
   content_type?: string | undefined;
 }
 

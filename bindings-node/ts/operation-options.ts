@@ -25,8 +25,6 @@ export interface OperationLimits extends OperationOptions {
    * If the operation would allocate, release or power off a machine beyond this plan, it fails with `PLAN_CHANGED`.
    */
   plan?: SavedPlan | { agreement?: SavedPlan | null } | string | URL;
-  /** @hidden The former name of `plan`. */
-  agreed?: SavedPlan | { agreement?: SavedPlan | null };
 }
 
 /** Options for an operation that can release or redeploy in-use machines. */
@@ -50,7 +48,7 @@ export interface WindowOptions {
 }
 
 /** Options for {@link Driver.apply}. */
-export interface ApplyOptions extends UpdateOptions {
+export interface ApplyOptions extends ApplyLimits {
   /**
    * Approve replacing nodes.
    *
@@ -58,14 +56,17 @@ export interface ApplyOptions extends UpdateOptions {
    * `details.replaces` lists the nodes. Resuming an approved call needs no second approval.
    */
   approveRepave?: boolean | undefined;
-  /** @hidden The former name of `approveRepave`. */
-  approve_repave?: boolean | undefined;
   /**
    * Wait for a user to approve the repave in Palette. Palette asks for approval only when a cluster profile changes.
    */
   waitForApproval?: boolean | undefined;
-  /** @hidden The former name of `waitForApproval`. */
-  wait_for_approval?: boolean | undefined;
+  /**
+   * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
+   * Without this option, a blocker fails the call before anything is changed.
+   */
+  ignoreBlockers?: boolean | undefined;
+  /** Fail after three successive failed attempts to add a node. */
+  failFast?: boolean | undefined;
 }
 
 /** Options for {@link Driver.apply} with a gateway document. */
@@ -79,39 +80,17 @@ export interface GatewayApplyOptions extends ApplyOptions {
   bootstrapKubeconfig?: string | undefined;
 }
 
-/** Options for changing a running cluster. */
-export interface UpdateOptions extends ApplyLimits {
-  /** Fail after three successive failed attempts to add a node. */
-  failFast?: boolean | undefined;
-  /**
-   * Approve replacing nodes if Palette asks for approval. Without it, the update waits until a user approves the
-   * repave.
-   */
-  approveRepave?: boolean | undefined;
-  /** @hidden The former name of `approveRepave`. */
-  approve_repave?: boolean | undefined;
-  /**
-   * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
-   * Without this option, a blocker fails the update before anything is changed.
-   */
-  ignoreBlockers?: boolean | undefined;
-  /** @hidden The former name of `ignoreBlockers`. */
-  ignore_blockers?: boolean | undefined;
-  /** @hidden The former name of `ignoreBlockers`. */
-  despite_blockers?: boolean | undefined;
-}
-
 /** @internal The options of operations that take {@link OperationLimits}. */
-export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
+export const LIMITS = ['signal', 'timeoutMs', 'plan'];
 
-/** @internal The options of `apply` and `update` that the native module reads in snake case. */
+/** @internal The options of `apply` that the native module reads in snake case. */
 export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
-/** @internal The former names of those options. */
-export const FORMER_APPROVALS = ['approve_repave', 'wait_for_approval', 'ignore_blockers', 'despite_blockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
-/** @internal The limits of `apply` and `update` for a cluster. */
+/** @internal The limits of `apply` for a cluster. */
 export const CLUSTER_LIMITS = [...APPLY_LIMITS, 'failFast'];
+/** @internal The options of `apply` for any kind of document. A set accepts all of them. */
+export const APPLY_OPTIONS = [...APPLY_LIMITS, 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig', 'concurrency', 'failFast'];
 
 /** @internal Converts a `file:` URL to the path that the native module reads. */
 export function pathIfUrl(value: unknown): unknown {
@@ -123,9 +102,9 @@ export function pathIfUrl(value: unknown): unknown {
  * cannot disable the limit.
  */
 export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
-  const { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, agreed = null, maxLost = null } = limits;
+  const { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, maxLost = null } = limits;
   const plan = pathIfUrl(limits.plan ?? null);
-  return { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+  return { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */
@@ -137,12 +116,11 @@ export function checked(options: OperationLimits | null | undefined, known = ['s
   return signal ? { signal } : {};
 }
 
-/** @internal Fails for the first name that is not `known`. The hint omits former names, which are in snake case. */
+/** @internal Fails for the first name that is not `known`. */
 export function rejectUnknown(names: string[], known: string[], operation: string): void {
   const other = names.find((name) => !known.includes(name));
   if (other === undefined) return;
-  const current = known.filter((name) => name !== 'agreed' && !name.includes('_'));
-  throw invalidInput(`unknown option \`${other}\``, advice('option', operation, other) ?? `valid options are \`${current.join('`, `')}\``);
+  throw invalidInput(`unknown option \`${other}\``, advice('option', operation, other) ?? `valid options are \`${known.join('`, `')}\``);
 }
 
 /** @internal Returns the names of the options that have a value. */

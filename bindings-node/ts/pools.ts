@@ -15,7 +15,7 @@ import type {
 import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { NativeDriver } from './native.js';
-import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions, type WindowOptions } from './operation-options.js';
+import { APPLY_LIMITS, type ApplyLimits, type ApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { repairOf, type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
@@ -30,8 +30,6 @@ export { PoolsDocument } from './documents.js';
 export type { WindowOptions } from './operation-options.js';
 export type { DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
-// Former names.
-export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type { KubernetesWorkers, MachineConditions, MachinePool, MaintenanceWindow, ReadyCheck, Repair, Strategy } from './lifecycle-types.js';
 export type { RepairOptions, ServiceOptions } from './service.js';
@@ -40,7 +38,7 @@ export type { RepairOptions, ServiceOptions } from './service.js';
 export interface AdoptOptions {
   /** The pool that the machines join. Optional if the document has only one pool. */
   pool?: string | undefined;
-  /** Hostnames or system IDs. */
+  /** Hostnames or system IDs. Default: the other filters select the machines. An empty list selects none. */
   machines?: readonly string[] | undefined;
   /** Only machines with all of these MAAS tags. */
   tags?: readonly string[] | undefined;
@@ -233,7 +231,7 @@ export class PoolDriver {
    * await driver.apply(document, { plan: preview });
    * ```
    */
-  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions & Pick<UpdateOptions, 'failFast'>): Operation<AppliedPools>;
+  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions & Pick<ApplyOptions, 'failFast'>): Operation<AppliedPools>;
   apply(document: PoolsFields | DocumentSet, limits?: ApplyLimits | SetApplyOptions): Operation<AppliedPools> | Operation<SetOutcome> {
     if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [limits], this.#hooks);
     const options = limits as ApplyLimits | undefined;
@@ -247,17 +245,7 @@ export class PoolDriver {
    * To stop it, abort its signal, call `stop()` or leave the loop over its events.
    */
   reconcile(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
-    return new Operation(this.#native, 'watch', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
-  }
-
-  /**
-   * The former name of {@link PoolDriver.reconcile}.
-   *
-   * @hidden
-   * @deprecated Use `reconcile()`.
-   */
-  watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
-    return this.reconcile(pools, options);
+    return new Operation(this.#native, 'reconcile', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
   }
 
   /** Releases all machines in a document's pools, after draining any Kubernetes workers. */

@@ -31,10 +31,7 @@ export interface ServiceOptions {
   allowPowerCut?: boolean | undefined;
 }
 
-const SERVICE_OPTIONS = [
-  'tests', 'parameters', 'pools', 'machines', 'maxParallel', 'betweenMs', 'olderThanMs', 'allowPowerCut',
-  'max_parallel', 'between_s', 'older_than_s', 'allow_power_cut',
-];
+const SERVICE_OPTIONS = ['tests', 'parameters', 'pools', 'machines', 'maxParallel', 'betweenMs', 'olderThanMs', 'allowPowerCut'];
 
 /** Converts service options to the format of the native module. */
 export function serviceOf(what: ServiceOptions): object {
@@ -70,7 +67,7 @@ export interface ClusterRepairOptions extends RepairOptions, Pick<ClusterService
 /** Splits cluster repair options into the native module's options and the hooks. */
 export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: ObservedNode) => unknown> } {
   const { machines, watch, allowed, ...others } = optionsOf(what);
-  rejectUnknown(givenNames(others).filter((name) => !SERVICE_OPTIONS.includes(name)), ['machines', 'watch', 'allowed', 'beforeService', 'afterService', 'shutDown'], 'repair');
+  rejectUnknown(givenNames(others), ['machines', 'watch', 'allowed', 'beforeService', 'afterService', 'shutDown'], 'repair');
   const { hooks } = clusterServiceOf(others);
   return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false }, hooks };
 }

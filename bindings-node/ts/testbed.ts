@@ -70,10 +70,7 @@ export interface Fault {
   probability?: number | undefined;
   /** Whether the server still processes the request, even though its response is lost or replaced. */
   deedDone?: boolean | undefined;
-  /**
-   * @hidden The former name of `deedDone`.
-   * @deprecated Use `deedDone`.
-   */
+  /** The same as `deedDone`, in snake case. */
   deed_done?: boolean | undefined;
   /** The length of a `delay` fault, in milliseconds of real time. */
   ms?: number | undefined;
@@ -81,10 +78,7 @@ export interface Fault {
   status?: number | undefined;
   /** The `Retry-After` header that a `status` fault returns, in seconds. */
   retryAfter?: number | undefined;
-  /**
-   * @hidden The former name of `retryAfter`.
-   * @deprecated Use `retryAfter`.
-   */
+  /** The same as `retryAfter`, in snake case. */
   retry_after?: number | undefined;
   /** The response body that a `status` fault returns. */
   body?: string | undefined;
@@ -285,14 +279,6 @@ export class Testbed implements AsyncDisposable {
    */
   async injectFault(fault: Fault, options?: CallOptions): Promise<number> {
     return (await this.#call('fault.order', withSnakeCase(fault, ['deedDone', 'retryAfter']), options)) as number;
-  }
-
-  /**
-   * @hidden The former name of `injectFault`.
-   * @deprecated Use `injectFault`.
-   */
-  async orderFault(fault: Fault, options?: CallOptions): Promise<number> {
-    return this.injectFault(fault, options);
   }
 
   /** Removes all injected faults. */

@@ -15,7 +15,6 @@ TABLE = json.loads((Path(__file__).parents[2] / "tests/fixtures/driver-arguments
 DOCUMENTS = TABLE["documents"]
 FURTHER_ARGUMENTS = {
     "force_delete": {"reason": "a test"},
-    "install_gateway": {"manifest": "manifest.yaml"},
     **{method: {"size": 1} for method in ("scale", "preview_scale", "resize_gateway", "preview_resize_gateway")},
     **{method: {"pool": "workers"} for method in ("replace", "preview_replace")},
     **{method: {"machine": "node01"} for method in ("remove", "readmit")},

@@ -14,5 +14,4 @@ CLUSTER_CASES = {
     "max_lost": (UPGRADE, APPROVED | {"max_lost": 0}, "TOO_MANY_LOST"),
     "timeout": (UPGRADE, APPROVED | {"timeout": 60}, "TIMEOUT"),
     "ignore_blockers": (TOO_LARGE, {"ignore_blockers": True}, "TIMEOUT"),
-    "despite_blockers": (TOO_LARGE, {"despite_blockers": True}, "TIMEOUT"),
 }

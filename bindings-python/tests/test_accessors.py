@@ -22,7 +22,6 @@ def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
             assert "packs" not in cluster.to_dict()
         assert client.cluster_profile(handle.get().profiles[0].uid).get().kubernetes_version == "1.32.8"
         assert isinstance(status, driver.Status)
-        assert isinstance(status, driver.Look)
         assert status.kubernetes_version == "1.32.8"
         assert not clusters.preview(document).has_changes
 
@@ -32,7 +31,7 @@ def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
         assert {pool.name: pool.size for pool in handle.node_pools()}["extra"] == 2
         handle.delete_node_pool("extra")
         assert "extra" not in handle.node_pools()
-        assert handle.wait_running().state == "Running"
+        assert handle.wait_running_and_healthy().state == "Running"
         clusters.delete(document).result()
 
 
@@ -60,7 +59,7 @@ def test_plan_argument_limits_the_run_and_rejects_other_values(client):
     document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "a", "size": 1, "image": "jammy"}]})
     preview = pool_driver.preview(document)
     assert preview.has_changes
-    for arguments in ({"plan": None}, {"plan": preview.plan}, {"plan": preview, "agreed": preview}):
+    for arguments in ({"plan": None}, {"plan": preview.plan}):
         with pytest.raises(errors.InvalidInputError, match="`plan`"):
             pool_driver.apply(document, **arguments).result()
     document.pools[0].size = 2

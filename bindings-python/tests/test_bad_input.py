@@ -121,8 +121,8 @@ def test_a_wrong_testbed_is_named(bed: testbed.Testbed) -> None:
     refused(lambda: testbed.start(sped=1), "did you mean `speed`")  # type: ignore[call-arg]
     refused(lambda: testbed.start(speed=0), "speed")
     refused(lambda: testbed.start(port=70_000), "`port`")
-    refused(lambda: bed.order_fault(method="GET", path="*", kind="refuse", cuont=1), "did you mean `count`")  # type: ignore[call-arg]
-    refused(lambda: bed.order_fault(method="GET", path="*", kind="refus"), "refuse")  # type: ignore[arg-type]
+    refused(lambda: bed.inject_fault(method="GET", path="*", kind="refuse", cuont=1), "did you mean `count`")  # type: ignore[call-arg]
+    refused(lambda: bed.inject_fault(method="GET", path="*", kind="refus"), "refuse")  # type: ignore[arg-type]
 
 
 def test_servers_that_are_not_there_or_not_maas(bed: testbed.Testbed) -> None:
@@ -138,7 +138,7 @@ def test_servers_that_are_not_there_or_not_maas(bed: testbed.Testbed) -> None:
     refused(ask(bed.maas_url.replace("/MAAS", "/nowhere")), "HTTP 404", "URL", kind=palette_maas.NotFoundError)
     refused(ask(bed.maas_url.replace("http:", "https:")), "TLS", kind=palette_maas.TlsError)
     refused(ask("http://no-such-host.invalid/MAAS"), "cannot connect", kind=palette_maas.ConnectError)
-    bed.order_fault(method="GET", path="*/zones/", kind="status", status=302)
+    bed.inject_fault(method="GET", path="*/zones/", kind="status", status=302)
     refused(ask(bed.maas_url), "redirect", kind=palette_maas.RedirectedError)
     with testbed.start(tls=True) as other:
         refused(ask(other.maas_url), "CA certificate", kind=palette_maas.TlsError)
@@ -153,7 +153,7 @@ def test_a_server_that_never_answers() -> None:
 
 
 def test_closing_while_a_call_is_under_way(bed: testbed.Testbed) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=500)
+    bed.inject_fault(method="GET", path="*/zones/", kind="delay", ms=500)
     client = maas.Client(bed.maas_url, bed.maas_api_key)
     logged = client.with_response_log(palette_maas.ResponseLog())
     threading.Timer(0.1, client.close).start()
@@ -169,7 +169,7 @@ def test_a_program_ends_although_a_call_is_under_way() -> None:
 
         async def main() -> None:
             bed = testbed.start()
-            bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=60_000)
+            bed.inject_fault(method="GET", path="*/zones/", kind="delay", ms=60_000)
             client = maas.AsyncClient(bed.maas_url, bed.maas_api_key)
             global task
             task = asyncio.create_task(client.zones.list())

@@ -215,17 +215,13 @@ def resolve(client: Any, call: str, args: dict[str, Any]) -> Any:
     return apply(getattr(of, function), args, with_others=True)
 
 
-FUNCTIONS: dict[str, Callable[[dict[str, Any]], str]] = {
-    "lifecycle.validate": lambda args: lifecycle.validate_json(json.dumps(args["desired"])),
-    "lifecycle.admit": lambda args: lifecycle.admit_json(json.dumps(args["request"]), json.dumps(args["world"])),
-    "lifecycle.decide": lambda args: lifecycle.decide_json(json.dumps(args["world"])),
-    "lifecycle.preview": lambda args: lifecycle.preview_json(
-        json.dumps(args["world"]),
-        json.dumps(args["request"]) if "request" in args else None,
-        json.dumps(args["options"]) if "options" in args else None,
-    ),
-    "lifecycle.plan_network": lambda args: lifecycle.plan_network_json(json.dumps(args["input"])),
-    "lifecycle.rebuilds": lambda args: lifecycle.rebuilds_json(json.dumps(args["before"]), json.dumps(args["after"])),
+FUNCTIONS: dict[str, Callable[[dict[str, Any]], Any]] = {
+    "lifecycle.validate": lambda args: lifecycle.validate(args["desired"]),
+    "lifecycle.admit": lambda args: lifecycle.admit(args["request"], args["world"]),
+    "lifecycle.decide": lambda args: lifecycle.decide(args["world"]),
+    "lifecycle.preview": lambda args: lifecycle.preview(args["world"], args.get("request"), args.get("options")),
+    "lifecycle.plan_network": lambda args: lifecycle.plan_network(args["input"]),
+    "lifecycle.rebuilds": lambda args: lifecycle.rebuilds(args["before"], args["after"]),
 }
 
 
@@ -279,15 +275,9 @@ def judge(case: Case, run: Callable[[], Any]) -> None:
             run()
         judge_error(caught.value, expect["error"])
         return
-    result = run()
-    if case["call"].startswith("lifecycle."):
-        if "value" in expect:
-            assert result == canonical(expect["value"])
-        result = json.loads(result)
-    else:
-        result = plain(result)
-        if "value" in expect:
-            assert canonical(result) == canonical(expect["value"])
+    result = plain(run())
+    if "value" in expect:
+        assert canonical(result) == canonical(expect["value"])
     if expect.get("null"):
         assert result is None
     if "contains" in expect:

@@ -53,10 +53,9 @@ def test_every_option_is_described():
         if it.default is not it.empty
     ]
     assert len(options) > 2000
-    # `at_once` is a former name.
     missing = [
         f"{call.name}({name})"
         for call, name in options
-        if name != "at_once" and not re.search(rf"\b{name}[:`]", call.function.__doc__)
+        if not re.search(rf"\b{name}[:`]", call.function.__doc__)
     ]
     assert not missing, " ".join(missing)

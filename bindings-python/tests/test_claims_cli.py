@@ -117,8 +117,7 @@ def find_differences(run, server, cases):
 def test_every_call_has_a_command_with_and_without_the_name_of_its_api(run):
     resources = {}
     for call in list_calls():
-        # The help omits former names.
-        if call.resource and call.function.__name__ != "call" and not hasattr(call.function, "__deprecated__"):
+        if call.resource and call.function.__name__ != "call":
             api, resource, name = command(call)
             resources.setdefault((api, resource), set()).add(name)
     assert len(resources) > 80

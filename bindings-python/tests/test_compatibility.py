@@ -1,4 +1,4 @@
-"""Names that programs of earlier versions use."""
+"""Arguments of the MAAS client: references, `ANY` and a timeout of zero."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ import pytest
 from palette_maas import ANY, errors, maas
 
 
-def test_a_resource_pool_is_named_by_pool_and_by_id(client: maas.Client) -> None:
+def test_a_resource_pool_is_selected_by_name_id_or_object(client: maas.Client) -> None:
     pool = client.resource_pools.create("gpu")
-    assert client.resource_pools.get(pool="gpu") == client.resource_pools.get(id=pool.id) == pool
-    assert client.resource_pools.update(id=pool.id, description="a").description == "a"
+    assert client.resource_pools.get(pool="gpu") == client.resource_pools.get(pool=pool.id) == pool
+    assert client.resource_pools.update(pool=pool.id, description="a").description == "a"
     assert client.resource_pools.update(pool=pool, description="b").description == "b"
-    assert client.resource_pools.delete(id=pool.id)
+    assert client.resource_pools.delete(pool=pool.id)
     with pytest.raises(errors.InvalidInputError, match="`id`"):
-        client.resource_pools.get(id=0, pool=0)  # type: ignore[call-overload]
+        client.resource_pools.get(id=0)  # type: ignore[call-arg]
     with pytest.raises(TypeError, match="pool"):
-        client.resource_pools.get()  # type: ignore[call-overload]
+        client.resource_pools.get()  # type: ignore[call-arg]
 
 
 def test_a_condition_that_is_none_leads_to_any(client: maas.Client) -> None:

@@ -4,7 +4,6 @@ import enum
 import importlib
 import inspect
 import pkgutil
-import re
 import subprocess
 import sys
 import typing
@@ -106,7 +105,7 @@ def test_enum_members_behave_as_their_strings_and_aliases_keep_their_meaning():
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda it: it.__name__)
-def test_dir_shows_no_import_and_no_former_name(module):
+def test_dir_shows_no_import(module):
     for name in dir(module):
         value = getattr(module, name)
         if inspect.ismodule(value):
@@ -117,31 +116,7 @@ def test_dir_shows_no_import_and_no_former_name(module):
         assert not isinstance(value, typing.TypeVar)
 
 
-def test_former_names_still_work(bed, client):
-    for owner, name in [(driver, "Look"), (pools.PoolDriver(client), "watch"), (bed, "order_fault")]:
-        assert hasattr(owner, name)
-        assert name not in dir(owner)
-    assert "Look" in driver.__all__
-
-
-def test_overlapping_methods_point_to_the_taught_one_in_every_language():
-    rust = (ROOT / "lifecycle-driver/src/palette/driver.rs").read_text()
-    node = (ROOT / "bindings-node/ts/driver.ts").read_text()
-    overlaps = {
-        "create": "apply",
-        "update": "apply",
-        "install_gateway": "apply",
-        "preflight": "check",
-        "preflight_gateway": "check",
-    }
-    for name, taught in overlaps.items():
-        camel = re.sub("_(.)", lambda it: it[1].upper(), name)
-        assert f"Prefer `{taught}()`" in getattr(driver.Driver, name).__doc__
-        assert f"Prefer [`Driver::{taught}`]" in re.split(rf"pub fn {name}\b", rust)[0].rsplit("\n\n", 1)[1]
-        assert (
-            f"Prefer {{@link Driver.{taught}}}" in re.split(rf"\n  (?:async )?{camel}\(", node)[0].rsplit("\n\n", 1)[1]
-        )
-
+def test_overlapping_methods_point_to_the_taught_one():
     for method in (palette.ClusterHandle.summary, palette.ClusterHandle.overview):
         assert "`ClusterHandle.get`" in method.__doc__
     for handle in (palette.ClusterHandle, palette.GatewayHandle, palette.ClusterProfileHandle):

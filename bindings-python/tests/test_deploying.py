@@ -13,7 +13,7 @@ from palette_maas import errors, maas, testbed
 def test_deploy_reports_how_many_machines_are_missing(bed: testbed.Testbed, client: maas.Client) -> None:
     bed.fail_next_deploy("node01", "no DHCP answer")
     wanted = {"machines": {"hostname": ["node01", "node02", "node03"]}, "deployment": {"distro_series": "jammy"}}
-    done = client.machines.deploy(2, **wanted, at_once=1)
+    done = client.machines.deploy(2, **wanted, concurrency=1)
     assert sorted(machine.hostname for machine in done.machines) == ["node02", "node03"]
     assert [(failure.hostname, failure.reason) for failure in done.failed] == [("node01", "no DHCP answer")]
 

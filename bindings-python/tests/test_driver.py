@@ -50,8 +50,8 @@ def test_a_driver_without_palette_reads_the_kubeconfig_first(api, tmp_path):
     text = json.dumps({"current-context": "lab", "contexts": contexts, "clusters": clusters, "users": users})
     (tmp_path / "kubeconfig").write_text(text)
     driver = api.cluster_api(kubeconfig=tmp_path / "kubeconfig", maas=machines, namespace="lab")
-    with pytest.raises(palette_maas.InvalidInputError, match="`update` is supported only for clusters that Palette manages"):
-        driver.update(ClusterDocument.parse(TEXT))
+    with pytest.raises(palette_maas.InvalidInputError, match="`force_delete` is supported only for clusters that Palette manages"):
+        driver.force_delete("edge-lab", reason="a test")
 
 
 def test_five_mistakes_are_five_findings_with_their_places():
@@ -90,9 +90,9 @@ def test_what_is_wrong_after_a_change_still_has_its_line(bed):
     document = ClusterDocument.parse(TEXT, file="mine.yaml")
     document.workers[0].size = "two"
     with pytest.raises(palette_maas.InvalidInputError, match=r"mine\.yaml:\d+:\d+ /workers/0/size"):
-        clients(bed, Driver).create(document)
+        clients(bed, Driver).apply(document)
     with pytest.raises(palette_maas.InvalidInputError, match=r"ClusterDocument\.read"):
-        clients(bed, Driver).preflight("cluster.yaml")
+        clients(bed, Driver).check("cluster.yaml")
     with pytest.raises(palette_maas.InvalidInputError, match="timeout"):
         Driver(maas.Client("http://127.0.0.1:1/MAAS", "a:b:c"), palette.Client("http://127.0.0.1:1", "key"), timeout="1h")
     with pytest.raises(palette_maas.InvalidInputError, match="in this order"):
@@ -102,23 +102,24 @@ def test_what_is_wrong_after_a_change_still_has_its_line(bed):
 def test_the_life_of_a_cluster(bed):
     driver = clients(bed, Driver, **RARE_POLLS)
     document = ClusterDocument.parse(TEXT)
-    preflight = driver.preflight(document)
+    preflight = driver.check(document)
     assert {check.outcome for check in preflight.checks} == {"passed"}, str(preflight)
     assert "Machines" in str(preflight)
 
-    creation = driver.create(document)
+    creation = driver.apply(document)
     percents = [event.percent for event in creation if event.kind == "progress"]
     assert percents[-1] == 100 and percents == sorted(percents)
     created = creation.result()
     assert created.look.state == "Running" and {resource.kind for resource in creation.created} >= {"cluster"}
-    with pytest.raises(palette_maas.RefusedError):
-        driver.create(document).result()  # There is one already.
+    again = driver.apply(document).result()
+    assert (created.is_new, again.is_new, again.uid, again.changes) == (True, False, created.uid, [])
 
     document.workers[0].size = 3
-    preview = driver.preview_update(document)
+    preview = driver.preview(document)
     assert [change.pool for change in preview.changes] == ["workers"] and preview.plan.feasible
     assert str(preview.plan).startswith("Plan (Cluster API rules): feasible") and "<td" in preview.plan._repr_html_()
-    assert driver.update(document).result().comparison.observed.new_nodes == {"edge-lab/workers": 1}
+    before = {node.name for node in created.look.nodes}
+    assert [node.pool for node in driver.apply(document).result().look.nodes if node.name not in before] == ["workers"]
     assert driver.delete(document.name).result().leftovers == []
     assert bed.leftovers() == []
 
@@ -129,7 +130,7 @@ def test_a_cluster_is_previewed_applied_and_written_down(bed):
     preview = driver.preview(document)
     assert (preview.is_new, preview.feasible, preview.needs_approval, preview.replaces) == (True, True, False, [])
     assert driver.check(document).ok and driver.apply(document).result().is_new
-    assert driver.check(document).ok and not driver.preflight(document).ok, "only a creation needs its name to be free"
+    assert driver.check(document).ok, "an existing cluster passes the check too"
 
     described = driver.describe("edge-lab")
     assert isinstance(described, ClusterDocument) and described.workers[0].size == 2
@@ -174,7 +175,7 @@ def test_the_same_with_coroutines(bed):
 def test_an_exception_within_the_loop_names_what_exists(bed):
     driver = clients(bed, Driver)
     with pytest.raises(ZeroDivisionError) as caught:
-        with driver.create(ClusterDocument.parse(TEXT)) as operation:
+        with driver.apply(ClusterDocument.parse(TEXT)) as operation:
             for event in operation:
                 if event.kind == "created" and event.resource.kind == "cluster":
                     1 / 0  # noqa: B018
@@ -187,7 +188,7 @@ def test_an_exception_within_the_loop_names_what_exists(bed):
 @pytest.mark.parametrize("events", [1, 4, 8, 20, 30, 45])
 def test_what_exists_is_known_at_every_stage(bed, events):
     driver = clients(bed, Driver)
-    operation = driver.create(ClusterDocument.parse(TEXT))
+    operation = driver.apply(ClusterDocument.parse(TEXT))
     for _, _event in zip(range(events), operation, strict=False):
         pass
     operation.stop()
@@ -212,17 +213,21 @@ def test_two_operations_on_one_cluster_at_once(bed):
     async def main():
         driver = clients(bed, AsyncDriver)
         document = ClusterDocument.parse(TEXT)
-        return await asyncio.gather(driver.create(document), driver.create(document), return_exceptions=True)
+        return await asyncio.gather(driver.apply(document), driver.apply(document), return_exceptions=True)
 
-    outcomes = sorted(asyncio.run(main()), key=lambda outcome: isinstance(outcome, palette_maas.Error))
-    assert outcomes[0].name == "edge-lab"
-    assert isinstance(outcomes[1], palette_maas.Error) and "edge-lab" in str(outcomes[1])
+    outcomes = asyncio.run(main())
+    (created,) = [it for it in outcomes if not isinstance(it, BaseException) and it.is_new]
+    (other,) = [it for it in outcomes if it is not created]
+    assert created.name == "edge-lab"
+    # The other operation waits for the same cluster, or fails if it tried to create one too.
+    assert "edge-lab" in str(other) if isinstance(other, palette_maas.Error) else other.uid == created.uid
+    assert [it["name"] for it in bed.leftovers() if it["kind"] == "cluster"] == ["edge-lab"]
 
 
 def test_a_loop_over_events_tells_why_the_operation_failed(bed):
-    bed.order_fault(method="POST", path="/v1/spectroclusters/maas", kind="status", status=403, body="{}")
+    bed.inject_fault(method="POST", path="/v1/spectroclusters/maas", kind="status", status=403, body="{}")
     with pytest.raises(palette_maas.ForbiddenError) as caught:
-        for _event in clients(bed, Driver).create(ClusterDocument.parse(TEXT)):
+        for _event in clients(bed, Driver).apply(ClusterDocument.parse(TEXT)):
             pass
     assert [resource["kind"] for resource in caught.value.details["created"]] == ["cloud_account"]
 
@@ -230,7 +235,7 @@ def test_a_loop_over_events_tells_why_the_operation_failed(bed):
 def test_an_event_loop_that_is_closed_meanwhile(bed):
     loop = asyncio.new_event_loop()
     driver = clients(bed, AsyncDriver)
-    operation = driver.create(ClusterDocument.parse(TEXT))
+    operation = driver.apply(ClusterDocument.parse(TEXT))
 
     async def first():
         return await anext(operation)
@@ -249,7 +254,7 @@ def test_ctrl_c_names_what_exists():
         from palette_maas.driver import ClusterDocument, Driver
         with testbed.start(speed=10, seed=5) as bed, testbed.environment(bed):
             driver = Driver(maas.Client.from_env(), palette.Client.from_env(), maas_api_key=bed.maas_api_key)
-            for event in driver.create(ClusterDocument.read("FILE")):
+            for event in driver.apply(ClusterDocument.read("FILE")):
                 if event.kind == "created" and event.resource.kind == "cluster":
                     print("created", flush=True)
     """
@@ -263,12 +268,12 @@ def test_ctrl_c_names_what_exists():
 
 def test_what_is_given_up_is_named(bed):
     driver = clients(bed, Driver)
-    operation = driver.create(ClusterDocument.parse(TEXT))
+    operation = driver.apply(ClusterDocument.parse(TEXT))
     next(event for event in operation if event.kind == "created")
-    with pytest.warns(RuntimeWarning, match="create was stopped before it finished. Current state:"):
+    with pytest.warns(RuntimeWarning, match="apply was stopped before it finished. Current state:"):
         del operation
     with pytest.warns(RuntimeWarning, match="cloud account"):
-        with driver.create(ClusterDocument.parse(TEXT.replace("maas-lab", "another"))) as operation:
+        with driver.apply(ClusterDocument.parse(TEXT.replace("maas-lab", "another"))) as operation:
             for event in operation:
                 if event.kind == "created":
                     break
@@ -280,10 +285,10 @@ def test_an_event_loop_that_is_closed_for_good_ends_the_operation(bed):
     """Nothing goes on behind the back of a program whose loop is gone."""
     loop = asyncio.new_event_loop()
     driver = clients(bed, AsyncDriver)
-    bed.order_fault(method="POST", path="/v1/cloudaccounts/maas", kind="delay", ms=3000)
+    bed.inject_fault(method="POST", path="/v1/cloudaccounts/maas", kind="delay", ms=3000)
 
     async def create():
-        await driver.create(ClusterDocument.parse(TEXT))
+        await driver.apply(ClusterDocument.parse(TEXT))
 
     task = loop.create_task(create())
     while not any(call["path"] == "/v1/cloudaccounts/maas" and call["method"] == "POST" for call in bed.history()):
@@ -300,20 +305,20 @@ def test_an_event_loop_that_is_closed_for_good_ends_the_operation(bed):
 def test_what_was_left_is_taken_up_again(bed):
     driver = clients(bed, Driver)
     document = ClusterDocument.parse(TEXT)
-    creation = driver.create(document)
+    creation = driver.apply(document)
     next(event for event in creation if event.kind == "created" and event.resource.kind == "cluster")
     creation.stop()
-    assert driver.update(document).result().look.state == "Running"
+    assert driver.apply(document).result().look.state == "Running"
     document.workers[0].size = 3
-    assert "workers" in str(driver.preview_update(document)) and "Plan: 1 node to add" in str(driver.preview_update(document))
+    assert "workers" in str(driver.preview(document)) and "Plan: 1 node to add" in str(driver.preview(document))
     assert driver.delete(document).result().leftovers == []
 
 
 def test_cancelling_the_task_stops_the_operation(bed):
     async def main():
         driver = clients(bed, AsyncDriver)
-        assert (await driver.preflight(ClusterDocument.parse(TEXT))).checks
-        operation = driver.create(ClusterDocument.parse(TEXT))
+        assert (await driver.check(ClusterDocument.parse(TEXT))).checks
+        operation = driver.apply(ClusterDocument.parse(TEXT))
         seen = asyncio.Event()
 
         async def watch():

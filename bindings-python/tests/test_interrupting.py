@@ -23,7 +23,7 @@ from palette_maas import maas, palette, testbed
 
 
 def slow(bed: testbed.Testbed) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=60_000)
+    bed.inject_fault(method="GET", path="*/zones/", kind="delay", ms=60_000)
 
 
 async def until_received(bed: testbed.Testbed, name: str) -> None:
@@ -91,7 +91,7 @@ def test_the_servers_of_a_shell_serve_until_ctrl_c() -> None:
 
 
 def test_other_threads_run_on_during_a_blocking_call(bed: testbed.Testbed, client: maas.Client) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=2000)
+    bed.inject_fault(method="GET", path="*/zones/", kind="delay", ms=2000)
     ticks: list[float] = []
     done = threading.Event()
 
@@ -254,7 +254,7 @@ def interrupted(call: Callable[[], object], request: pytest.FixtureRequest) -> K
 def test_ctrl_c_says_what_a_change_may_have_left(
     bed: testbed.Testbed, client: maas.Client, request: pytest.FixtureRequest
 ) -> None:
-    bed.order_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
+    bed.inject_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
     said = notes(interrupted(client.machines.allocate, request))
     assert said.startswith("OUTCOME_UNKNOWN: machine.allocate: interrupted after the request was sent")
     assert "`machines.list()`" in said and "`owner`" in said
@@ -263,7 +263,7 @@ def test_ctrl_c_says_what_a_change_may_have_left(
 @with_notes
 def test_ctrl_c_says_which_machine_it_was_about(bed: testbed.Testbed, client: maas.Client, request: pytest.FixtureRequest) -> None:
     machine = client.machines.list(status="Ready")[0]
-    bed.order_fault(method="POST", path="*/machines/*", op="lock", kind="delay", ms=60_000)
+    bed.inject_fault(method="POST", path="*/machines/*", op="lock", kind="delay", ms=60_000)
     assert f"interrupted after the request for {machine.system_id} was sent; " in notes(interrupted(client.machine(machine).lock, request))
 
 
@@ -304,7 +304,7 @@ async def test_a_cancelled_deployment_names_the_machine() -> None:
     for state in ("Allocated", "Deploying"):
         async with testbed.start(paused=True) as bed:
             if state == "Allocated":
-                bed.order_fault(method="POST", path="*/machines/*/", kind="delay", ms=60_000)
+                bed.inject_fault(method="POST", path="*/machines/*/", kind="delay", ms=60_000)
             async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
                 deploying = client.machines.deploy_any(machines={"min_cpu": 2}, deployment={"distro_series": "jammy"}, timeout=2400)
                 request = asyncio.create_task(deploying)
@@ -329,7 +329,7 @@ def test_an_error_of_the_call_itself_has_no_such_note(client: maas.Client) -> No
 async def test_a_cancelled_change_says_so_however_it_is_cancelled() -> None:
     async with testbed.start() as bed:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key) as client:
-            bed.order_fault(method="POST", path="*/zones/", kind="delay", ms=60_000)
+            bed.inject_fault(method="POST", path="*/zones/", kind="delay", ms=60_000)
             said = "OUTCOME_UNKNOWN: zone.create: interrupted after the request was sent"
 
             async def create() -> None:
@@ -375,7 +375,7 @@ def test_a_program_that_is_stopped_prints_what_it_leaves() -> None:
         from palette_maas import maas, testbed
         async def main():
             async with testbed.start() as bed, maas.AsyncClient(bed.maas_url, bed.maas_api_key) as client:
-                bed.order_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
+                bed.inject_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
                 async def announce():
                     while not any(request["method"] == "POST" for request in bed.history()):
                         await asyncio.sleep(0.01)

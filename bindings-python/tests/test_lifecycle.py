@@ -40,22 +40,16 @@ def world(machines: int = 6) -> World:
     }
 
 
-def test_values_and_json_say_the_same() -> None:
-    text = json.dumps(world())
-    for values, as_json in (
-        (lifecycle.decide(world()), lifecycle.decide_json(text)),
-        (lifecycle.preview(world()), lifecycle.preview_json(text)),
-        (lifecycle.validate(world()["desired"]), lifecycle.validate_json(json.dumps(world()["desired"]))),
-    ):
-        assert values == json.loads(as_json)
-        assert as_json == json.dumps(values, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+def test_results_are_plain_json_values() -> None:
+    for result in (lifecycle.decide(world()), lifecycle.preview(world()), lifecycle.validate(world()["desired"])):
+        assert result == json.loads(json.dumps(result))
 
 
 def test_the_same_world_gives_the_same_bytes_and_is_not_touched() -> None:
     first = world()
     before = copy.deepcopy(first)
     assert lifecycle.decide(first) == lifecycle.decide(first) and first == before
-    assert len({lifecycle.decide_json(json.dumps(world())) for _ in range(5)}) == 1
+    assert len({json.dumps(lifecycle.decide(world())) for _ in range(5)}) == 1
 
 
 def test_with_nothing_to_do_the_actions_are_an_empty_list() -> None:
@@ -82,6 +76,7 @@ def test_a_refusal_is_an_error_with_its_own_code() -> None:
 
 BAD: list[tuple[Any, str]] = [
     (3, "world"),
+    ('{"now_ms": 0}', "world"),
     ({"now_ms": "late"}, "world.now_ms"),
     ({"now_ms": 1.5}, "world.now_ms"),
 ]
@@ -100,20 +95,12 @@ UNKNOWN: list[tuple[Any, str, str, str]] = [
 
 @pytest.mark.parametrize(("value", "named"), BAD)
 def test_what_does_not_fit_is_named_by_its_place(value: Any, named: str) -> None:
-    for call in (lambda: lifecycle.decide(value), lambda: lifecycle.decide_json(json.dumps(value))):
-        with pytest.raises(palette_maas.InvalidInputError, match=named):
-            call()
+    with pytest.raises(palette_maas.InvalidInputError, match=named):
+        lifecycle.decide(value)
 
 
 @pytest.mark.parametrize(("value", "code", "path", "hint"), UNKNOWN)
 def test_a_field_that_there_is_not_is_refused_with_its_place(value: Any, code: str, path: str, hint: str) -> None:
-    for call in (lambda: lifecycle.decide(value), lambda: lifecycle.decide_json(json.dumps(value))):
-        with pytest.raises(palette_maas.RefusedError, match=hint) as raised:
-            call()
-        assert (raised.value.code, raised.value.details["path"]) == (code, path)
-
-
-def test_text_that_is_no_json() -> None:
-    for text in ("", "{", '{"now_ms": 0} {}'):
-        with pytest.raises(palette_maas.InvalidInputError):
-            lifecycle.decide_json(text)
+    with pytest.raises(palette_maas.RefusedError, match=hint) as raised:
+        lifecycle.decide(value)
+    assert (raised.value.code, raised.value.details["path"]) == (code, path)

@@ -38,7 +38,7 @@ def test_a_call_is_told_once_with_its_facts(client: maas.Client, caplog: pytest.
 def test_retries_and_failures_are_told_in_order(
     bed: testbed.Testbed, client: maas.Client, caplog: pytest.LogCaptureFixture
 ) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="status", status=503, retry_after=0)
+    bed.inject_fault(method="GET", path="*/zones/", kind="status", status=503, retry_after=0)
     with caplog.at_level(logging.DEBUG, "palette_maas"), pytest.raises(palette_maas.UnavailableError):
         client.zones.list()
     messages = [message.split(" (")[0] for _, message in told(caplog)]
@@ -76,7 +76,7 @@ def test_nothing_is_printed_by_default() -> None:
     program = """
         from palette_maas import maas, testbed
         with testbed.start() as bed, maas.Client(bed.maas_url, bed.maas_api_key, max_attempts=1) as client:
-            bed.order_fault(method="GET", path="*/zones/", kind="status", status=500)
+            bed.inject_fault(method="GET", path="*/zones/", kind="status", status=500)
             try:
                 client.zones.list()
             except Exception:
@@ -119,7 +119,7 @@ def test_no_secret_is_told(bed: testbed.Testbed, caplog: pytest.LogCaptureFixtur
         {"kind": "refuse"},
     ):
         bed.clear_faults()
-        bed.order_fault(method="*", path="/MAAS/*", **fault)  # type: ignore[arg-type]
+        bed.inject_fault(method="*", path="/MAAS/*", **fault)  # type: ignore[arg-type]
         with caplog.at_level(logging.DEBUG), maas.Client(bed.maas_url, KEY, max_attempts=2) as client:
             for call in (
                 client.zones.list,

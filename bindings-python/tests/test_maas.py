@@ -140,7 +140,7 @@ def test_models_survive_pickling_and_dicts(client: maas.Client) -> None:
 
 def test_an_unreadable_element_is_told(bed: testbed.Testbed, client: maas.Client) -> None:
     body = '[{"name": "a", "id": 1}, {"name": "b", "id": "many"}]'
-    bed.order_fault(method="GET", path="/MAAS/api/2.0/zones/", kind="status", status=200, body=body, count=1)
+    bed.inject_fault(method="GET", path="/MAAS/api/2.0/zones/", kind="status", status=200, body=body, count=1)
     zones = client.zones.list()
     assert [zone.name for zone in zones] == ["a"]
     (error,) = zones.unreadable
@@ -182,7 +182,7 @@ def test_resource_pools_and_subnets_and_events(bed: testbed.Testbed, client: maa
 def test_any_call_and_the_heads_of_answers(bed: testbed.Testbed, client: maas.Client) -> None:
     log = palette_maas.ResponseLog()
     assert log.last is None
-    bed.order_fault(method="GET", path="*/zones/", kind="status", status=503, retry_after=0, count=1)
+    bed.inject_fault(method="GET", path="*/zones/", kind="status", status=503, retry_after=0, count=1)
     answer = client.with_response_log(log).call("GET", "zones/", query={"a": ["1", 2, True]})
     assert (answer.status, answer.attempts, len(answer.json())) == (200, 2, 3)
     assert answer.body.decode() == answer.text() and answer.headers["content-type"].startswith("application/json")
@@ -347,7 +347,7 @@ def test_a_bad_option_is_named_with_the_right_one(client: maas.Client) -> None:
 
 
 def test_a_timeout_of_one_call(bed: testbed.Testbed, client: maas.Client) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=5000)
+    bed.inject_fault(method="GET", path="*/zones/", kind="delay", ms=5000)
     with maas.Client(bed.maas_url, bed.maas_api_key, max_attempts=1) as impatient:
         with pytest.raises(TimeoutError):
             impatient.zones.list(timeout=0.2)

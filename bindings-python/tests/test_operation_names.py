@@ -13,7 +13,6 @@ ROOT = Path(__file__).parents[2]
 # The operations that only some languages have, and why.
 DIFFERENCES = {
     "Driver": [
-        ("python node", "guide_gateway", "former name of `gateway_wizard`; Rust has it in former_names.rs"),
         ("rust", "start ask gateway_question", "entry points of the bindings"),
         ("rust", "preview_gateway apply_gateway", "`preview` and `apply` with separate positions"),
         ("rust", "check_profile preview_profile apply_profile preview_delete_profile", "the other languages pass a profile document to the usual calls"),
@@ -26,7 +25,6 @@ DIFFERENCES = {
         ),
     ],
     "PoolDriver": [
-        ("python node", "watch", "former name of `reconcile`"),
         ("rust", "follow check_name status_with_checks servers_around", "building blocks of CLI commands"),
     ],
 }

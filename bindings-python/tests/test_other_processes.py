@@ -54,7 +54,7 @@ def test_a_program_waits_in_simulated_time(clock: str) -> None:
         for example, ours in [("https://console.spectrocloud.com", "PALETTE_URL"), ("http://10.10.0.2:5240/MAAS", "MAAS_URL")]:
             text = text.replace(example, os.environ[ours])
         text = text.replace("no_proxy: [", "no_proxy: [127.0.0.1, ")
-        found = Driver(client, palette.Client.from_env()).preflight_gateway(GatewayDocument.parse(text))
+        found = Driver(client, palette.Client.from_env()).check(GatewayDocument.parse(text))
         print(*[(check.summary, check.problems) for check in found.checks if check.name == "clocks"])
     """
     with serving(clock) as environment:

@@ -95,7 +95,7 @@ async def test_a_list_is_walked_through_and_awaited() -> None:
 
 
 def test_a_failing_page_is_an_error_after_what_came_before_it(bed: testbed.Testbed, client: palette.Client) -> None:
-    bed.order_fault(method="POST", path="*/clusterprofiles", kind="status", status=400, body='{"code": "X", "message": "no"}')
+    bed.inject_fault(method="POST", path="*/clusterprofiles", kind="status", status=400, body='{"code": "X", "message": "no"}')
     with pytest.raises(palette_maas.BadRequestError, match="no"):
         list(client.cluster_profiles.list())
 

@@ -14,7 +14,6 @@ from palette_maas._model import Model
 
 MACHINES = {"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192}
 POOLS = [{"name": "cp", "size": 1, "control_plane": True, **MACHINES}, {"name": "workers", "size": 1, **MACHINES}]
-DRIVERS = (driver.Driver, driver.AsyncDriver, pools.PoolDriver)
 
 
 @pytest.fixture
@@ -59,7 +58,12 @@ def test_guesses_lead_to_the_job(client):
         (lambda: client.cloud_accounts.validate(gateway="g"), "validate_account"),
         (lambda: client.cluster_profile("p").clone, "the same `name`"),
         (lambda: cluster.scan("kube-bench"), "`kube_bench=`"),
+        (lambda: cluster.wait_ready, "wait_running_and_healthy"),
         (lambda: driver.Driver.from_env().plan, "driver.preview"),
+        (lambda: driver.Driver.from_env().preflight, "driver.check"),
+        (lambda: driver.Driver.from_env().create, "driver.apply"),
+        (lambda: pools.PoolDriver.from_env().watch, "driver.reconcile"),
+        (lambda: driver.Driver.from_env().delete("lab", agreed={}), "`plan`"),
         (lambda: driver.Driver.from_env().apply({}, on_progress=print), "show_progress"),
         (lambda: asyncio.run(palette.AsyncClient.from_env().cluster("lab").abort()), "driver.abort"),
     ]:
@@ -80,7 +84,6 @@ def test_spelling_gives_one_harmless_suggestion(client):
             assert caught.value.obj is None, "Python would add its own suggestion"
             for suggested in re.findall(r"did you mean '(\w+)'", str(caught.value)):
                 assert not re.match("delete|remove|force|release|power_off|apply|update$", suggested)
-                assert not hasattr(getattr(type(thing), suggested), "__deprecated__")
 
 
 def test_every_replacing_method_says_so_when_an_argument_is_missing(client):
@@ -172,18 +175,6 @@ def test_every_model_shows_its_message_and_no_sensitive_field():
         printed = repr(model.from_dict({name: f"<{name}>" for name in texts}))
         assert not any(f"<{name}>" in printed for name in blank._sensitive_names()), printed
         assert "message" not in texts or "<message>" in printed, printed
-
-
-def test_superseded_methods_stay_but_no_docstring_recommends_them():
-    classes = (*DRIVERS, palette.ClusterHandle)
-    superseded = {name for cls in classes for name in dir(cls) if hasattr(getattr(cls, name), "__deprecated__")}
-    assert {"create", "update", "install_gateway", "wait_ready", "wait_running", "watch"} <= superseded
-
-    for cls in classes:
-        own = {name for name in dir(cls) if hasattr(getattr(cls, name), "__deprecated__")}
-        for name in set(dir(cls)) - own:
-            mentioned = re.findall(r"`(\w+)\(\)`", inspect.getdoc(getattr(cls, name)) or "")
-            assert own.isdisjoint(mentioned), f"{cls.__name__}.{name}"
 
 
 def test_each_log_record_names_its_document_and_the_operation_ends_once(bed, caplog):

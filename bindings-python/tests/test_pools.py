@@ -12,7 +12,7 @@ import pytest
 from polling import RARE_POLLS
 
 from palette_maas import maas, testbed
-from palette_maas.pools import AsyncPoolDriver, NodeSeen, PoolDriver, PoolsDocument
+from palette_maas.pools import AsyncPoolDriver, ObservedNode, PoolDriver, PoolsDocument
 
 DOCUMENT = {
     "schema_version": 1,
@@ -108,7 +108,7 @@ def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client
 def test_a_function_shuts_systems_down_that_maas_cannot_ask(bed: testbed.Testbed, client: maas.Client) -> None:
     down: list[str] = []
 
-    def shut_down(machine: NodeSeen) -> None:
+    def shut_down(machine: ObservedNode) -> None:
         down.append(machine.name)
         bed.shut_down(machine.name)
 
@@ -150,15 +150,14 @@ def test_machines_are_removed_paused_and_watched(client: maas.Client, tmp_path: 
     driver.remove("lab", machine)
     (tmp_path / "pools.yaml").write_text(PoolsDocument.parse(json.dumps(document())).to_yaml(), encoding="utf-8")
     for pools in (document(), tmp_path / "pools.yaml"):
-        for event in driver.watch(pools):
-            # Scripts written for release 0.1.0 stop at this phrase.
+        for event in driver.reconcile(pools):
             assert ("all is as described" in str(event)) == bool(event.up_to_date), event
             if event.up_to_date:
                 break
         assert machine not in {node.name for node in driver.status("lab").nodes}
     driver.readmit("lab", machine)
     with pytest.raises(palette_maas.InvalidInputError, match="nowhere.yaml"):
-        driver.watch("nowhere.yaml").result()
+        driver.reconcile("nowhere.yaml").result()
 
 
 def test_a_pool_is_scaled_without_its_document(bed: testbed.Testbed, client: maas.Client) -> None:
@@ -180,7 +179,7 @@ def test_a_pool_is_scaled_without_its_document(bed: testbed.Testbed, client: maa
 
 def test_a_watch_at_rest_can_be_stopped_from_another_thread(client: maas.Client) -> None:
     pools = PoolsDocument.parse(json.dumps({"schema_version": 1, "name": "rest", "pools": [{"name": "one", "size": 0, "image": "ubuntu/jammy"}]}))
-    watch = PoolDriver(client).watch(pools)
+    watch = PoolDriver(client).reconcile(pools)
     at_rest, ended = threading.Event(), []
 
     def follow() -> None:
@@ -219,7 +218,7 @@ def test_machines_of_a_batch_deployment_are_adopted_and_disowned(bed: testbed.Te
 
 
 def test_stop_between_two_polls_raises_cancelled_error(client: maas.Client) -> None:
-    def stop(machine: NodeSeen) -> None:
+    def stop(machine: ObservedNode) -> None:
         operation.stop()
 
     operation = PoolDriver(client, after_deploy=stop).apply(document())

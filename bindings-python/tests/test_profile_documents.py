@@ -23,12 +23,12 @@ def test_profile_document_is_applied_described_and_deleted(driver):
     assert driver.check(profile).ok
     preview = driver.preview(profile)
     assert "charts.cilium.hubble.enabled: false → true" in str(preview)
-    assert driver.apply(profile, agreed=preview).result().is_new
+    assert driver.apply(profile, plan=preview).result().is_new
     assert driver.describe_profile("base").packs[2].patch == profile.packs[2].patch
     assert driver.preview(dict(driver.describe(profile))).changes == []
     with pytest.raises(palette_maas.InvalidInputError, match="describes a cluster profile, not a cluster"):
         driver.abort(profile)
-    deleted = driver.delete(profile, agreed=driver.preview_delete(profile)).result()
+    deleted = driver.delete(profile, plan=driver.preview_delete(profile)).result()
     assert str(deleted) == "cluster profile base 1.0.0 was deleted"
 
 

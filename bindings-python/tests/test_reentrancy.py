@@ -79,7 +79,7 @@ def test_streams_and_wait_callbacks(bed):
     deployed = region.machine("static-deployed")
     cluster = tenant.cluster("lab")
     for stream in (region.machines.watch(), tenant.clusters.list(), cluster.follow_events()):
-        assert [(deployed.wait_deployed(), cluster.wait_running()) for _item in islice(stream, 1)]
+        assert [(deployed.wait_deployed(), cluster.wait_running_and_healthy()) for _item in islice(stream, 1)]
 
     seen = []
     machine = region.machine(region.machines.allocate())

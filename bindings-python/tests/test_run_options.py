@@ -9,11 +9,11 @@ from driver_methods import DOCUMENTS
 from polling import RARE_POLLS
 from run_options import APPROVED, CLUSTER, CLUSTER_CASES, POOLS, TOO_LARGE, UPGRADE
 
-from palette_maas import Error, maas, testbed
+from palette_maas import Error, InvalidInputError, maas, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
 from palette_maas.pools import PoolDriver, PoolsDocument
 
-TESTED_BELOW = {"plan", "agreed", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig"}
+TESTED_BELOW = {"plan", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig"}
 
 
 @pytest.fixture
@@ -53,15 +53,31 @@ def test_option_of_a_cluster(driver, wrap, option):
     assert outcome(driver, wrap(fields), **options) == expected
 
 
-@pytest.mark.parametrize("option", ["plan", "agreed"])
-def test_plan_approves_or_raises_its_blocker(driver, wrap, option):
-    if option == "agreed" and isinstance(wrap(CLUSTER), DocumentSet):
-        # Sets are newer than this former name, and refuse it.
-        assert outcome(driver, wrap(CLUSTER), agreed=driver.preview(wrap(CLUSTER))) == "INVALID_INPUT"
-        return
+def test_plan_approves_or_raises_its_blocker(driver, wrap):
     driver.apply(CLUSTER).result()
     for fields, expected in [(TOO_LARGE, "E_CAPACITY"), (UPGRADE, "ok")]:
-        assert outcome(driver, wrap(fields), **{option: driver.preview(wrap(fields))}) == expected
+        assert outcome(driver, wrap(fields), plan=driver.preview(wrap(fields))) == expected
+
+
+@pytest.mark.parametrize("option", ["agreed", "despite_blockers"])
+@pytest.mark.parametrize("value", [True, None])
+def test_unknown_option_fails_before_any_request(bed, driver, wrap, option, value):
+    pool_driver = PoolDriver.from_env()
+    cluster, pools = wrap(CLUSTER), wrap(POOLS, PoolsDocument)
+    for method, argument in [
+        (driver.apply, cluster),
+        (driver.delete, cluster),
+        (driver.service, "lab"),
+        (driver.delete_gateway, "lab"),
+        (driver.delete_profile, "lab@1.0.0"),
+        (pool_driver.apply, pools),
+        (pool_driver.delete, pools),
+        (pool_driver.destroy, POOLS),
+        (pool_driver.service, POOLS),
+    ]:
+        with pytest.raises(InvalidInputError, match=f"`{option}`"):
+            method(argument, **{option: value}).result()
+    assert bed.history() == []
 
 
 def test_blocked_difference_is_a_change(driver, wrap):
@@ -120,11 +136,20 @@ def test_empty_selection_selects_nothing(client, empty):
 
 
 @pytest.mark.parametrize("empty", [[], ()])
-def test_adoption_takes_an_empty_list_beside_another_selector(client, empty):
+def test_empty_list_beside_a_filter_adopts_nothing(client, empty):
     machine = client.machines.allocate(pool="default", zone="zone-a")
     client.machine(machine).deploy(distro_series="jammy", wait=True)
-    adopted = PoolDriver(client).adopt(POOLS, "web", empty, zone="zone-a", resource_pool="default")
-    assert adopted.machines == [machine.hostname]
+    client.tags.create("storage")
+    client.machine(machine).add_tag("storage")
+    driver = PoolDriver(client)
+
+    for selection in ({"tags": ["storage"]}, {"zone": "zone-a"}, {"resource_pool": "default"}):
+        assert machine.hostname in str(driver.preview_adopt(POOLS, **selection))
+        for adopt in (driver.preview_adopt, driver.adopt):
+            with pytest.raises(InvalidInputError, match="no machines were selected"):
+                adopt(POOLS, machines=empty, **selection)
+    assert driver.list() == {}
+    assert driver.adopt(POOLS, tags=["storage"]).machines == [machine.hostname]
 
 
 def test_empty_selection_of_a_clusters_workers_warns_too(driver):
@@ -135,7 +160,7 @@ def test_empty_selection_of_a_clusters_workers_warns_too(driver):
     assert service.result().machines == []
 
 
-@pytest.mark.parametrize("method", ["service", "preview_service", "repair", "preview_repair"])
+@pytest.mark.parametrize("method", ["service", "preview_service", "repair", "preview_repair", "adopt", "preview_adopt"])
 def test_none_is_no_selection(client, method):
     with pytest.raises(Error, match="`machines`: expected a list of names, not None"):
         getattr(PoolDriver(client), method)(POOLS, machines=None)

@@ -15,8 +15,8 @@ from run_options import CLUSTER, CLUSTER_CASES, POOLS, UPGRADE
 from palette_maas import testbed
 from palette_maas.driver import Driver
 
-# The CLI prompts instead, or has only the newer name.
-SDK_ONLY = {"wait_for_approval", "despite_blockers"}
+# The CLI prompts instead.
+SDK_ONLY = {"wait_for_approval"}
 
 
 @pytest.fixture

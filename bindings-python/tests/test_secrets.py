@@ -59,7 +59,7 @@ FAULTS: list[dict[str, Any]] = [
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: f"{fault['kind']} {fault.get('status', '')}")
 def test_no_kind_of_error_holds_a_part_of_the_key(bed: testbed.Testbed, fault: dict[str, Any]) -> None:
-    bed.order_fault(method="*", path="/MAAS/*", **fault)
+    bed.inject_fault(method="*", path="/MAAS/*", **fault)
     with maas.Client(bed.maas_url, KEY, max_attempts=1, timeout=0.5) as client:
         for call in (client.zones.list, client.whoami, lambda: client.zones.create("a"), client.machines.list):
             with pytest.raises(palette_maas.Error) as caught:

@@ -169,7 +169,7 @@ async def pages(client: palette.AsyncClient) -> None:
 
 
 def pooled(client: maas.Client, later: maas.AsyncClient) -> None:
-    async def drain(machine: pools.NodeSeen) -> None:
+    async def drain(machine: pools.ObservedNode) -> None:
         print(machine.name, machine.addresses[0])
 
     keeper = pools.PoolDriver(client, is_ready=lambda machine: machine.zone == "a", after_deploy=lambda machine: print(machine.pool))
@@ -177,9 +177,9 @@ def pooled(client: maas.Client, later: maas.AsyncClient) -> None:
     assert_type(keeper.begin_maintenance(zone="a"), list[str])
     preview = keeper.preview_delete("lab")
     assert_type(preview, pools.DeletionPreview)
-    keeper.delete("lab", agreed=preview, timeout=60)
-    keeper.delete("lab", agreed=preview.agreement)  # type: ignore[arg-type]
-    for event in keeper.watch("pools.yaml"):  # pyright: ignore[reportDeprecated]
+    keeper.delete("lab", plan=preview, timeout=60)
+    keeper.delete("lab", plan=preview.agreement)  # type: ignore[arg-type]
+    for event in keeper.reconcile("pools.yaml"):
         print(event.at_ms)
     pools.AsyncPoolDriver(later, before_release=drain)
     pools.PoolDriver(client, is_ready=lambda machine: machine.nam)  # type: ignore[attr-defined]
@@ -189,7 +189,7 @@ def driven(machines: maas.Client, clusters_: palette.Client) -> None:
     document = driver.ClusterDocument.read("cluster.yaml")
     document.workers[0].size += 1
     assert_type(document.workers[0].machines.resource_pool, "str | None")  # type: ignore[assert-type]
-    with driver.Driver(machines, clusters_).create(document) as creation:  # pyright: ignore[reportDeprecated]
+    with driver.Driver(machines, clusters_).apply(document) as creation:
         for event in creation:
             if event.kind == "progress":
                 assert_type(event.percent, int)
@@ -197,8 +197,8 @@ def driven(machines: maas.Client, clusters_: palette.Client) -> None:
                 print(event.zone, event.percent)  # type: ignore[attr-defined]
             if event.kind == "progres":  # type: ignore[comparison-overlap]
                 print(event)
-        assert_type(creation.result(), driver.CreatedCluster)
-    plan = driver.Driver(machines, clusters_).preview_update(document).plan  # pyright: ignore[reportDeprecated]
+        assert_type(creation.result(), driver.AppliedCluster)
+    plan = driver.Driver(machines, clusters_).preview(document).plan
     assert_type(driver.Driver(machines, clusters_).preview(document).replaces, list[str])
     assert_type(driver.Driver(machines, clusters_).check(document), driver.Preflight)
     assert_type(driver.Driver(machines, clusters_).describe("edge-lab"), driver.ClusterDocument)
@@ -235,7 +235,6 @@ def engine() -> None:
     assert_type(lifecycle.decide(world), Decision)
     plan = lifecycle.preview(world, {"kind": "pause", "id": "c1"}, {"alternatives": False})
     assert_type(plan, Plan)
-    assert_type(lifecycle.decide_json("{}"), str)  # pyright: ignore[reportDeprecated]
     lifecycle.preview(world, {"kind": "pauze", "id": "c1"})  # type: ignore[arg-type]
 
 

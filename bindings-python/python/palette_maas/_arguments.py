@@ -43,7 +43,6 @@ def _watch_options(interval: float | timedelta, timeout: float | timedelta) -> d
 def _limits(
     timeout: float | timedelta | None = None,
     plan: object = ANY,
-    agreed: object = ANY,
     max_lost: int | str = ANY,
     ignore_windows: bool = False,
 ) -> dict[str, Any]:
@@ -52,7 +51,6 @@ def _limits(
     return {
         "timeout_ms": timeout_ms,
         "plan": plan,
-        "agreed": agreed,
         "max_lost": max_lost,
         "ignore_windows": ignore_windows,
     }

@@ -9,7 +9,6 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, Callable, ClassVar, NoReturn, Protocol, TypeVar, cast
 
 from . import _native, errors
-from ._listing import instance_dir
 from ._mocking import MarksOnInspection, mark_awaitable, returns
 from ._near import missing
 
@@ -18,7 +17,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 def checked(method: F) -> F:
     """Decorator that rejects unknown keyword arguments and suggests the closest valid name."""
-    return cast(F, _checking(method, {}))
+    return cast(F, _checking(method))
 
 
 class Decorator(Protocol):
@@ -35,28 +34,18 @@ def decisive(*names: str, unless: str | None = None) -> Decorator:
     """
 
     def refusing_none(method: F) -> F:
-        return cast(F, _checking(method, {}, names, unless))
+        return cast(F, _checking(method, names, unless))
 
     return refusing_none
 
 
-def renamed(**former: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
-    """Like `checked`, but also accepts argument names from earlier releases: `old_name="new_name"`."""
-    return lambda method: _checking(method, former)
-
-
-def _checking(
-    method: Callable[..., Any], former: dict[str, str], decisive: tuple[str, ...] = (), unless: str | None = None
-) -> Callable[..., Any]:
+def _checking(method: Callable[..., Any], decisive: tuple[str, ...] = (), unless: str | None = None) -> Callable[..., Any]:
     code = method.__code__
     known = code.co_varnames[: code.co_argcount + code.co_kwonlyargcount]
     names = frozenset(known)
 
     @functools.wraps(method)
     def refusing(*arguments: Any, **named: Any) -> Any:
-        for name in former.keys() & named.keys():
-            if former[name] not in named:
-                named[former[name]] = named.pop(name)
         try:
             if not names.issuperset(named):
                 unknown = next(name for name in named if name not in names)
@@ -146,7 +135,6 @@ class Calls:
 
     __slots__ = ("_client", "__dict__")
     _apply_marks = MarksOnInspection()
-    __dir__ = instance_dir
 
     def __init__(self, client: _native.Client) -> None:
         self._client = client

@@ -305,12 +305,3 @@ def resolve(names: dict[str, Any]) -> None:
     """
     unions = {name: value for name, value in names.items() if get_origin(value) is Union}
     names |= typing.get_type_hints(type("Unions", (), {"__annotations__": unions}), names)
-
-
-def __getattr__(name: str) -> object:
-    """Finds the class of a world that an earlier release has pickled."""
-    if name != "WorldDict":
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from ._world import WorldDict
-
-    return WorldDict

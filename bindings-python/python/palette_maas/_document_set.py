@@ -140,10 +140,8 @@ def _to_document(kind: str, fields: Mapping[str, Any]) -> AnyDocument:
     return cast(AnyDocument, fields) if isinstance(fields, _Document) else _CLASSES[kind].from_dict(fields)
 
 
-def _set_argument(documents: DocumentSet, *, plan: object = ANY, agreed: object = ANY, **options: object) -> Any:
+def _set_argument(documents: DocumentSet, *, plan: object = ANY, **options: object) -> Any:
     """Returns a set and the options of its call in the format of the native module."""
-    if agreed is not ANY:
-        raise errors.InvalidInputError("`agreed` is the former name of `plan`; pass `plan` for a set of documents")
     return {
         "documents": [_written(document) for document in documents],
         "unused_patterns": documents._unused_patterns,

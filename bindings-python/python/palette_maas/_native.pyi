@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, NoReturn, TypeVar, final
 
-from typing_extensions import Self, deprecated, disjoint_base
+from typing_extensions import Self, disjoint_base
 
 _T = TypeVar("_T", covariant=True)
 _R = TypeVar("_R")
@@ -345,37 +345,6 @@ class Testbed:
     @property
     def clock(self) -> TestbedClock:
         """The simulated clock. Pass it to your clients so that they wait in simulated time."""
-    @deprecated("Use `inject_fault()`.")
-    def order_fault(
-        self,
-        *,
-        method: str,
-        path: str,
-        kind: Literal["refuse", "reset_after_headers", "delay", "status", "cut", "garbage", "content_type", "trouble"],
-        op: str = ...,
-        skip: int = ...,
-        count: int = ...,
-        probability: float = ...,
-        deed_done: bool = ...,
-        ms: int = ...,
-        status: int = ...,
-        retry_after: int = ...,
-        body: str = ...,
-        bytes: int = ...,
-        value: str = ...,
-        trouble: Literal[
-            "stuck_deletion",
-            "failed_deployments",
-            "silent_agent",
-            "failed_pack",
-            "slow_packs",
-            "expired_credentials",
-            "gateway_down",
-            "gateway_restarting",
-        ] = ...,
-        seconds: int = ...,
-    ) -> int:
-        """The former name of `inject_fault()`."""
     def inject_fault(
         self,
         *,
@@ -488,10 +457,6 @@ class TestbedClock:
 def validate(desired: object) -> Any:
     """Validates a desired state on its own, without the observed state, and returns any errors and warnings."""
 
-@deprecated("Use `validate()`.")
-def validate_json(desired: str) -> str:
-    """Validates a desired state as `validate` does, but takes JSON text and returns canonical JSON."""
-
 def admit(request: object, world: object) -> Any:
     """Checks whether a request is allowed in the cluster's current state (`world`).
 
@@ -499,16 +464,8 @@ def admit(request: object, world: object) -> Any:
         RefusedError: The request is not allowed. `code` gives the reason (`E_…`), and `details` has the related data.
     """
 
-@deprecated("Use `admit()`.")
-def admit_json(request: str, world: str) -> str:
-    """Checks whether a request is allowed as `admit` does, but takes JSON text and returns canonical JSON."""
-
 def decide(world: object) -> Any:
     """Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again."""
-
-@deprecated("Use `decide()`.")
-def decide_json(world: str) -> str:
-    """Returns a cluster's next actions as `decide` does, but takes JSON text and returns canonical JSON."""
 
 def preview(world: object, request: object = ..., options: object = ...) -> Any:
     """Returns the step-by-step plan for a request, without running it.
@@ -516,23 +473,11 @@ def preview(world: object, request: object = ..., options: object = ...) -> Any:
     If you omit the request, returns the plan for the changes that are already in progress.
     """
 
-@deprecated("Use `preview()`.")
-def preview_json(world: str, request: str | None = ..., options: str | None = ...) -> str:
-    """Returns the plan for a request as `preview` does, but takes JSON text and returns canonical JSON."""
-
 def plan_network(input: object) -> Any:
     """Calculates how many IP addresses are needed, and finds overlapping address ranges."""
 
-@deprecated("Use `plan_network()`.")
-def plan_network_json(input: str) -> str:
-    """Calculates the IP addresses needed as `plan_network` does, but takes JSON text and returns canonical JSON."""
-
 def rebuilds(before: object, after: object) -> Any:
     """Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool."""
-
-@deprecated("Use `rebuilds()`.")
-def rebuilds_json(before: str, after: str) -> str:
-    """Reports whether a change replaces nodes as `rebuilds` does, but takes JSON text and returns canonical JSON."""
 
 def call_engine(name: str, arguments: object) -> str:
     """Calls one of the engine's short calls by name, and returns its result as JSON text."""

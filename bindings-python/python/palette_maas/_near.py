@@ -25,9 +25,7 @@ def missing(of: object, name: str, find_advice: Callable[[], str | None]) -> Att
     if advice := find_advice():
         return attribute_error(f"{message}; {advice}", name)
 
-    public = (it for it in dir(cls) if not it.startswith("_"))
-    current = [it for it in public if not hasattr(_look_up(cls, it), "__deprecated__")]
-    near = _native.suggest_by_spelling(name, current)
+    near = _native.suggest_by_spelling(name, [it for it in dir(cls) if not it.startswith("_")])
     if isinstance(of, _native.Model) and not (near or "").endswith(f"_{name}"):
         # A model has no disruptive method, so Python can correct the typo itself.
         return AttributeError(message, name=name, obj=of)
@@ -37,8 +35,3 @@ def missing(of: object, name: str, find_advice: Callable[[], str | None]) -> Att
 def attribute_error(message: str, name: str) -> AttributeError:
     """Names no object, so that Python adds no suggestion of its own, such as `delete_node_pool`."""
     return AttributeError(message, name=name, obj=None)
-
-
-def _look_up(cls: type, name: str) -> object:
-    """Runs no descriptor, unlike `getattr`."""
-    return next((vars(base)[name] for base in cls.__mro__ if name in vars(base)), None)

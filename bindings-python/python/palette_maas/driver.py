@@ -30,14 +30,13 @@ from ._arguments import _ALL, Agreed as Agreed
 from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _replace, _service, _watch_options
 from ._calls import checked, decisive
 from ._data import given
-from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _kind, _target, _written
 from ._documents import Document as Document
 from ._documents import Gateway as Gateway
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
-from ._listing import instance_dir, module_dir
+from ._listing import module_dir
 from ._mocking import Patchable
 from ._native import ANY, Secret
 from ._operation import Operation
@@ -48,7 +47,6 @@ from .errors import *  # noqa: F403
 from .lifecycle_types import (
     AddonProfile,
     AffectedResource,
-    Agreement,
     AppliedCluster,
     AppliedProfile,
     BackupPolicy,
@@ -57,7 +55,6 @@ from .lifecycle_types import (
     ClusterPreview,
     ClusterProfile,
     ControlPlaneDocument,
-    CreatedCluster,
     DeletedCluster,
     DeletedProfile,
     DeletionPreview,
@@ -71,13 +68,11 @@ from .lifecycle_types import (
     GatewayQuestion,
     ImageRegistry,
     InstalledGateway,
-    Look,
     MaasAccess,
     MachineHolders,
     MachineRequirements,
     NamespaceDocument,
     NetworkDocument,
-    NodeSeen,
     ObservedCondition,
     ObservedMachine,
     ObservedNode,
@@ -93,7 +88,6 @@ from .lifecycle_types import (
     Proxy,
     RepairPreview,
     RepairedMachines,
-    RepairedServers,
     ReplacedNodes,
     Resource,
     RoleBindingDocument,
@@ -112,8 +106,6 @@ from .lifecycle_types import (
     StrategyCustomCustom,
     Taint,
     UnhealthyMachine,
-    UpdatePreview,
-    UpdatedCluster,
     VariableDefinition,
     WorkerPoolDocument,
     World,
@@ -123,7 +115,6 @@ __all__ = [
     "BACK",
     "AddonProfile",
     "AffectedResource",
-    "Agreement",
     "AppliedCluster",
     "AppliedProfile",
     "AsyncDriver",
@@ -134,7 +125,6 @@ __all__ = [
     "ClusterPreview",
     "ClusterProfile",
     "ControlPlaneDocument",
-    "CreatedCluster",
     "DeletedCluster",
     "DeletedProfile",
     "DeletionPreview",
@@ -150,13 +140,11 @@ __all__ = [
     "GatewayQuestion",
     "ImageRegistry",
     "InstalledGateway",
-    "Look",
     "MaasAccess",
     "MachineHolders",
     "MachineRequirements",
     "NamespaceDocument",
     "NetworkDocument",
-    "NodeSeen",
     "ObservedCondition",
     "ObservedMachine",
     "ObservedNode",
@@ -173,7 +161,6 @@ __all__ = [
     "Proxy",
     "RepairPreview",
     "RepairedMachines",
-    "RepairedServers",
     "ReplacedNodes",
     "Resource",
     "RoleBindingDocument",
@@ -193,8 +180,6 @@ __all__ = [
     "StrategyCustomCustom",
     "Taint",
     "UnhealthyMachine",
-    "UpdatePreview",
-    "UpdatedCluster",
     "VariableDefinition",
     "WorkerPoolDocument",
 ]
@@ -215,7 +200,6 @@ class _Driver(Patchable):
     __slots__ = ("_native",)
 
     _awaited = False
-    __dir__ = instance_dir
 
     @checked
     def __init__(
@@ -294,9 +278,7 @@ class _Driver(Patchable):
             if not without_maas and _native.call_engine("is_maas_configured", {"variables": _maas_variables()}) == "true":
                 raise
         clusters: palette.Client | palette.AsyncClient = palette.AsyncClient.from_env() if cls._awaited else palette.Client.from_env()
-        # The constructor of a subclass may lack this argument.
-        choice = {"without_maas": without_maas} if without_maas else {}
-        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, bootstrap_kubeconfig=bootstrap_kubeconfig, interval=interval, timeout=timeout, **choice)
+        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, bootstrap_kubeconfig=bootstrap_kubeconfig, without_maas=without_maas, interval=interval, timeout=timeout)
 
     def _begin(
         self,
@@ -382,9 +364,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
-        despite_blockers: bool = False,
         plan: Agreed = ANY,
-        agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
@@ -393,7 +373,7 @@ class _Driver(Patchable):
 
     @overload
     def apply(  # type: ignore[overload-overlap]
-        self, document: ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, document: ProfileDocument, *, plan: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[AppliedProfile]: ...
 
     @overload
@@ -404,9 +384,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
-        despite_blockers: bool = False,
         plan: Agreed = ANY,
-        agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
@@ -422,10 +400,8 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
-        despite_blockers: bool = False,
         ignore_windows: bool = False,
         plan: Agreed | SetPlan = ANY,
-        agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
@@ -479,70 +455,29 @@ class _Driver(Patchable):
         options = {
             "approve_repave": approve_repave,
             "wait_for_approval": wait_for_approval,
-            "ignore_blockers": ignore_blockers or despite_blockers,
+            "ignore_blockers": ignore_blockers,
         }
         path = None if manifest is None else os.fspath(manifest)
         bootstrap = {"bootstrap_kubeconfig": None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)}
         if isinstance(document, DocumentSet):
             asked = _set_argument(
-                document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
+                document, plan=plan, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
             )
             return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
 
         arguments = [_written(document), options, path]
         result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
-        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap | {"fail_fast": bool(fail_fast)})
-
-    @deprecated("Use `apply()`.")
-    @checked
-    def create(self, document: Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
-        """Creates a cluster that must not exist yet, and waits for it. Prefer `apply()`, which can also resume.
-
-        See `apply()` for `plan` and `timeout`.
-        """
-        return self._begin("create", _written(document), CreatedCluster, _limits(timeout, plan, agreed))
-
-    @deprecated("Use `apply()`.")
-    @checked
-    def update(
-        self,
-        document: Document,
-        *,
-        approve_repave: bool = False,
-        ignore_blockers: bool = False,
-        despite_blockers: bool = False,
-        plan: Agreed = ANY,
-        agreed: Agreed = ANY,
-        max_lost: int | str = ANY,
-        timeout: float | timedelta | None = None,
-    ) -> Operation[UpdatedCluster]:
-        """Updates an existing cluster, and waits for it. Prefer `apply()`, which replaces no node without approval.
-
-        If the document has not changed but the creation or an earlier update is still in progress, waits for it to
-        finish.
-
-        Args:
-            document: The desired state of the cluster.
-            approve_repave: Approve replacing nodes if Palette asks for approval. Without it, the update waits until a
-                user approves the repave.
-            ignore_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits until
-                the blocker is resolved. Without it, a blocker raises `RefusedError` before anything is changed.
-            plan: See `apply()`.
-            max_lost: See `apply()`.
-            timeout: See `apply()`.
-        """
-        options = {"approve_repave": approve_repave, "despite_blockers": ignore_blockers or despite_blockers}
-        return self._begin("update", [_written(document), options], UpdatedCluster, _limits(timeout, plan, agreed, max_lost))
+        return self._begin("apply", arguments, result, _limits(timeout, plan, max_lost) | bootstrap | {"fail_fast": bool(fail_fast)})
 
     @checked
     def delete_profile(
-        self, profile: str | ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, profile: str | ProfileDocument, *, plan: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedProfile]:
         """Deletes one version of a cluster profile, given by its document or as `"base@1.2.0"`.
 
         Raises `RefusedError` if clusters use the version. See `delete()` for `plan` and `timeout`.
         """
-        return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, plan, agreed))
+        return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, plan))
 
     @overload
     def delete(
@@ -551,11 +486,11 @@ class _Driver(Patchable):
 
     @overload
     def delete(  # type: ignore[overload-overlap]
-        self, cluster: ProfileDocument, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, cluster: ProfileDocument, *, plan: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedProfile]: ...
 
     @overload
-    def delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
+    def delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, plan: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
 
     @checked
     def delete(
@@ -563,7 +498,6 @@ class _Driver(Patchable):
         cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
-        agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
@@ -585,11 +519,11 @@ class _Driver(Patchable):
             fail_fast: See `apply()`.
         """
         if isinstance(cluster, DocumentSet):
-            asked = _set_argument(cluster, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
+            asked = _set_argument(cluster, plan=plan, concurrency=concurrency, fail_fast=fail_fast)
             return self._begin("delete", asked, SetOutcome, _limits(timeout))
 
         result: type[Any] = DeletedProfile if _kind(cluster) == "profile" else DeletedCluster
-        return self._begin("delete", _target(cluster), result, _limits(timeout, plan, agreed))
+        return self._begin("delete", _target(cluster), result, _limits(timeout, plan))
 
     @checked
     def service(
@@ -608,7 +542,6 @@ class _Driver(Patchable):
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
         plan: Agreed = ANY,
-        agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
         """Runs a rolling restart, or rolling MAAS hardware tests, on the workers of a running cluster.
@@ -642,7 +575,7 @@ class _Driver(Patchable):
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("service", [_target(cluster), options], ServicedPools, _limits(timeout, plan, agreed), hooks)
+        return self._begin("service", [_target(cluster), options], ServicedPools, _limits(timeout, plan), hooks)
 
     @checked
     def repair(
@@ -691,7 +624,7 @@ class _Driver(Patchable):
         `pool` is optional if the cluster has only one worker pool. Also edit the cluster's document, or the next
         `apply()` restores the old size. See `apply()` for `plan`, `max_lost` and `timeout`.
         """
-        return self._begin("scale", [_target(cluster), pool, size], AppliedCluster, _limits(timeout, plan, ANY, max_lost))
+        return self._begin("scale", [_target(cluster), pool, size], AppliedCluster, _limits(timeout, plan, max_lost))
 
     @checked
     def resize_gateway(
@@ -729,7 +662,7 @@ class _Driver(Patchable):
             timeout: Maximum duration, in seconds or as a `timedelta`. Default: the driver's timeout.
         """
         options = _replace(nodes, pool, keep_out) | {"approve_repave": approve_repave}
-        return self._begin("replace", [_target(cluster), options], ReplacedNodes, _limits(timeout, plan, ANY, max_lost))
+        return self._begin("replace", [_target(cluster), options], ReplacedNodes, _limits(timeout, plan, max_lost))
 
     @checked
     def abort(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
@@ -751,7 +684,7 @@ class _Driver(Patchable):
 
     @checked
     def delete_gateway(
-        self, gateway: str | Gateway | palette.Gateway, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, gateway: str | Gateway | palette.Gateway, *, plan: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedCluster]:
         """Deletes a private cloud gateway and waits until MAAS has released its machines.
 
@@ -762,7 +695,7 @@ class _Driver(Patchable):
             plan: The result of `preview_delete_gateway()`.
             timeout: See `apply()`.
         """
-        return self._begin("delete_gateway", _target(gateway), DeletedCluster, _limits(timeout, plan, agreed))
+        return self._begin("delete_gateway", _target(gateway), DeletedCluster, _limits(timeout, plan))
 
     @checked
     def upgrade_gateway(
@@ -787,29 +720,7 @@ class _Driver(Patchable):
             timeout: Maximum duration, in seconds or as a `timedelta`. Default: the driver's timeout.
         """
         arguments = [_target(gateway), {"ignore_blockers": ignore_blockers}]
-        return self._begin("upgrade_gateway", arguments, AppliedCluster, _limits(timeout, plan, ANY, max_lost))
-
-    @deprecated("Use `apply()`.")
-    @checked
-    def install_gateway(
-        self, gateway: Gateway, *, manifest: str | os.PathLike[str], plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
-    ) -> Operation[InstalledGateway]:
-        """Installs a gateway, which takes about 40 minutes. Prefer `apply()`, which also accepts a gateway.
-
-        Repeat the call to resume an interrupted installation. If the document has changed, this call replaces the nodes
-        of a running gateway **without approval**. Use `apply()` to require `approve_repave`.
-
-        Args:
-            gateway: The desired state of the gateway.
-            manifest: Path to write the installer manifest to. The file contains secrets. When you receive the
-                `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster
-                from `kind create cluster` is enough.
-            plan: A plan saved with `palette-maas plan gateway.yaml -o json`. The installation allocates no more
-                machines than the plan allows.
-            timeout: See `apply()`.
-        """
-        given = [_written(gateway), os.fspath(manifest)]
-        return self._begin("install_gateway", given, InstalledGateway, _limits(timeout, plan, agreed))
+        return self._begin("upgrade_gateway", arguments, AppliedCluster, _limits(timeout, plan, max_lost))
 
 
 def _answered(answers: dict[str, Any], question: GatewayQuestion, answer: Any) -> None:
@@ -861,11 +772,6 @@ class Driver(_Driver):
         if isinstance(document, DocumentSet):
             return given(SetCheck, self._native.ask("check", _set_argument(document), timeout))
         return given(Preflight, self._native.ask("check", _written(document), timeout))
-
-    @deprecated("Use `check()`.")
-    def preflight(self, document: Document, *, timeout: float | timedelta | None = None) -> Preflight:
-        """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
-        return given(Preflight, self._native.ask("preflight", _written(document), timeout))
 
     @overload
     def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
@@ -936,11 +842,6 @@ class Driver(_Driver):
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
         return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks).result()
-
-    @deprecated("Use `preview()`.")
-    def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
-        """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
-        return given(UpdatePreview, self._native.ask("preview_update", _written(document), timeout))
 
     def preview_scale(
         self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
@@ -1041,11 +942,6 @@ class Driver(_Driver):
         """
         return given(list[Resource], self._native.ask("read_back", created, timeout))
 
-    @deprecated("Use `check()`.")
-    def preflight_gateway(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> Preflight:
-        """Checks a gateway document. Prefer `check()`, which does the same."""
-        return given(Preflight, self._native.ask("preflight_gateway", _written(gateway), timeout))
-
     def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview:
         """Returns the plan for `upgrade_gateway`, without changing anything."""
         return given(ClusterPreview, self._native.ask("preview_upgrade_gateway", _target(gateway), timeout))
@@ -1075,11 +971,6 @@ class Driver(_Driver):
                 raise errors.InvalidInputError("`ask` is a coroutine function, which requires an `AsyncDriver`")
             _answered(answers, question, answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
-
-    @deprecated("Use `gateway_wizard()`.")
-    def guide_gateway(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
-        """The former name of `gateway_wizard()`."""
-        return self.gateway_wizard(ask, timeout=timeout)
 
     def vendor_installers(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
@@ -1112,11 +1003,6 @@ class AsyncDriver(_Driver):
         if isinstance(document, DocumentSet):
             return given(SetCheck, await self._native.ask("check", _set_argument(document), timeout))
         return given(Preflight, await self._native.ask("check", _written(document), timeout))
-
-    @deprecated("Use `check()`.")
-    async def preflight(self, document: Document, *, timeout: float | timedelta | None = None) -> Preflight:
-        """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
-        return given(Preflight, await self._native.ask("preflight", _written(document), timeout))
 
     @overload
     async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
@@ -1187,11 +1073,6 @@ class AsyncDriver(_Driver):
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
         return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks)
-
-    @deprecated("Use `preview()`.")
-    async def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
-        """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
-        return given(UpdatePreview, await self._native.ask("preview_update", _written(document), timeout))
 
     async def preview_scale(
         self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
@@ -1292,11 +1173,6 @@ class AsyncDriver(_Driver):
         """
         return given(list[Resource], await self._native.ask("read_back", created, timeout))
 
-    @deprecated("Use `check()`.")
-    async def preflight_gateway(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> Preflight:
-        """Checks a gateway document. Prefer `check()`, which does the same."""
-        return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway), timeout))
-
     async def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview:
         """Returns the plan for `upgrade_gateway`, without changing anything."""
         return given(ClusterPreview, await self._native.ask("preview_upgrade_gateway", _target(gateway), timeout))
@@ -1323,11 +1199,6 @@ class AsyncDriver(_Driver):
             answer = ask(question)
             _answered(answers, question, await answer if inspect.isawaitable(answer) else answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
-
-    @deprecated("Use `gateway_wizard()`.")
-    async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
-        """The former name of `gateway_wizard()`."""
-        return await self.gateway_wizard(ask, timeout=timeout)
 
     async def vendor_installers(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.

@@ -24,7 +24,6 @@ from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet
 from ._listing import module_dir
-from ._native import admit_json, decide_json, plan_network_json, preview_json, rebuilds_json, validate_json
 from .lifecycle_types import (
     Admission,
     ClusterDocument,
@@ -54,27 +53,21 @@ __all__ = [
     "Eligibility",
     "Plan",
     "admit",
-    "admit_json",
     "can_delete",
     "can_delete_gateway",
     "can_force_delete",
     "can_resize_gateway",
     "check_pool",
     "decide",
-    "decide_json",
     "machine_from_maas",
     "plan_change",
     "plan_network",
-    "plan_network_json",
     "plan_resize",
     "plan_rollout",
     "preview",
-    "preview_json",
     "rebuilds",
-    "rebuilds_json",
     "running_world",
     "validate",
-    "validate_json",
 ]
 __dir__ = module_dir(__name__)
 

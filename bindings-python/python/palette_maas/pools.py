@@ -21,15 +21,14 @@ from datetime import timedelta
 from typing import Any, Callable, Union, cast, overload
 
 from . import _native, errors, maas
-from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _repair, _service
+from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _name_list, _repair, _service
 from ._calls import checked
 from ._data import given
-from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import PoolsDocument, _target, _written
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
-from ._listing import instance_dir, module_dir
+from ._listing import module_dir
 from ._mocking import Patchable
 from ._native import ANY
 from ._operation import Operation, T
@@ -39,7 +38,6 @@ from .lifecycle_types import (
     AdoptedMachines,
     AdoptionPreview,
     AffectedResource,
-    Agreement,
     AppliedPools,
     DeletionPreview,
     DisownPreview,
@@ -50,12 +48,10 @@ from .lifecycle_types import (
     DriverStatus as Status,
     Endpoints,
     KubernetesWorkers,
-    Look,
     MachineConditions,
     MachineHolders,
     MachinePool,
     MaintenanceWindow,
-    NodeSeen,
     ObservedCondition,
     ObservedMachine,
     ObservedNode,
@@ -66,7 +62,6 @@ from .lifecycle_types import (
     Repair,
     RepairPreview,
     RepairedMachines,
-    RepairedServers,
     SavedPlan,
     SecretSourceEnv,
     SecretSourceFile,
@@ -84,7 +79,6 @@ __all__ = [
     "AdoptedMachines",
     "AdoptionPreview",
     "AffectedResource",
-    "Agreement",
     "AppliedPools",
     "AsyncPoolDriver",
     "DeletionPreview",
@@ -96,12 +90,10 @@ __all__ = [
     "DocumentSet",
     "Endpoints",
     "KubernetesWorkers",
-    "Look",
     "MachineConditions",
     "MachineHolders",
     "MachinePool",
     "MaintenanceWindow",
-    "NodeSeen",
     "ObservedCondition",
     "ObservedMachine",
     "ObservedNode",
@@ -113,7 +105,6 @@ __all__ = [
     "Repair",
     "RepairPreview",
     "RepairedMachines",
-    "RepairedServers",
     "SavedPlan",
     "SecretSourceEnv",
     "SecretSourceFile",
@@ -149,9 +140,9 @@ def _adoption(
     allow_replacement: bool,
     ignore_agent_name: bool,
 ) -> dict[str, object]:
-    selection = {"machines": _names(machines), "tags": _names(tags), "zone": zone, "resource_pool": resource_pool}
-    if machines is _ALL:
-        del selection["machines"]
+    selection = {"tags": _names(tags), "zone": zone, "resource_pool": resource_pool}
+    if machines is not _ALL:
+        selection["machines"] = _name_list("machines", _names(machines))
     return {"pool": pool, **selection, "allow_replacement": allow_replacement, "ignore_agent_name": ignore_agent_name}
 
 
@@ -161,7 +152,6 @@ class _PoolDriver(Patchable):
     __slots__ = ("_native", "_hooks")
 
     _awaited = False
-    __dir__ = instance_dir
 
     @checked
     def __init__(
@@ -243,7 +233,6 @@ class _PoolDriver(Patchable):
         document: Pools,
         *,
         plan: Agreed = ANY,
-        agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
@@ -256,7 +245,6 @@ class _PoolDriver(Patchable):
         document: Pools | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
-        agreed: Agreed = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
@@ -296,10 +284,10 @@ class _PoolDriver(Patchable):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(
-                document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast
+                document, plan=plan, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast
             )
             return self._begin("apply", asked, SetOutcome, _limits(timeout))
-        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows) | {"fail_fast": bool(fail_fast)})
+        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, max_lost, ignore_windows) | {"fail_fast": bool(fail_fast)})
 
     @overload
     def delete(
@@ -307,7 +295,7 @@ class _PoolDriver(Patchable):
     ) -> Operation[SetOutcome]: ...
 
     @overload
-    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
+    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
 
     @checked
     def delete(
@@ -315,7 +303,6 @@ class _PoolDriver(Patchable):
         pools: str | Pools | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
-        agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
@@ -337,14 +324,14 @@ class _PoolDriver(Patchable):
             fail_fast: See `apply()`.
         """
         if isinstance(pools, DocumentSet):
-            documents = _set_argument(pools, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
+            documents = _set_argument(pools, plan=plan, concurrency=concurrency, fail_fast=fail_fast)
             return self._begin("delete", documents, SetOutcome, _limits(timeout))
 
         asked = _target(pools)
-        return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, agreed))
+        return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan))
 
     @checked
-    def destroy(self, document: Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+    def destroy(self, document: Pools, *, plan: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
         """Releases all machines in a document's pools, after draining any Kubernetes workers.
 
         Args:
@@ -352,12 +339,7 @@ class _PoolDriver(Patchable):
             plan: The result of `preview_delete()`, or its `agreement`.
             timeout: See `apply()`.
         """
-        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan, agreed))
-
-    @deprecated("Use `reconcile()`.")
-    def watch(self, pools: str | os.PathLike[str] | Pools, *, timeout: float | timedelta | None = None) -> Operation[None]:
-        """The former name of `reconcile()`."""
-        return self.reconcile(pools, timeout=timeout)
+        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan))
 
     def reconcile(self, pools: str | os.PathLike[str] | Pools, *, timeout: float | timedelta | None = None) -> Operation[None]:
         """Reconciles the machine pools continuously, replacing machines that fail.
@@ -366,7 +348,7 @@ class _PoolDriver(Patchable):
         errors. To stop it, press Ctrl-C, call `stop()` or leave the loop over its events.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else os.fspath(pools)
-        return self._begin("watch", asked, type(None), _limits(timeout))
+        return self._begin("reconcile", asked, type(None), _limits(timeout))
 
     @checked
     def service(
@@ -383,7 +365,6 @@ class _PoolDriver(Patchable):
         allow_power_cut: bool = False,
         ignore_windows: bool = False,
         plan: Agreed = ANY,
-        agreed: Agreed = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
         """Runs a rolling restart, or rolling MAAS hardware tests, on the machines in a document's pools.
@@ -409,7 +390,7 @@ class _PoolDriver(Patchable):
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, agreed, ignore_windows=ignore_windows))
+        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, ignore_windows=ignore_windows))
 
     @checked
     def repair(
@@ -825,7 +806,7 @@ class AsyncPoolDriver(_PoolDriver):
         Args:
             document: The document that describes the machine pools.
             pool: The pool that the machines join. Optional if the document has only one pool.
-            machines: Hostnames or system IDs.
+            machines: Hostnames or system IDs. Default: the other filters select the machines. An empty list selects none.
             tags: Select the deployed machines with all of these MAAS tags.
             zone: Select the deployed machines in this availability zone.
             resource_pool: Select the deployed machines in this MAAS resource pool.
