@@ -30,7 +30,9 @@ test: prerequisites lint-scripts lint ## Run the linters and the test suites of 
 prerequisites:
 	@bash tools/build/prerequisites.sh
 
-test-long: rust-long python-hosts node-hosts doc-links ## Run the long searches, the exhaustive tables, the host programs and rustdoc, which `make test` leaves out.
+test-long: rust-long python-hosts node-hosts doc-links ## Run the long searches, the exhaustive tables, the host programs, rustdoc and `make compatibility`, which `make test` leaves out.
+	@# Not a prerequisite, because it reinstalls the packages that the host suites use.
+	@$(MAKE) --no-print-directory --assume-old=lint compatibility
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
@@ -76,13 +78,11 @@ python-hosts: ## Run the Python package under Ansible, Gunicorn, Celery and pyte
 node: ## Run node:test, the Node.js examples and tsc.
 	bash bindings-node/test.sh
 
-node-hosts: ## Run the Node.js package under bundlers, vitest and jest, publish it to a local registry, and compare it with every release.
+node-hosts: ## Run the Node.js package under bundlers, vitest and jest, and publish it to a local registry.
 	bash bindings-node/test.sh --hosts
 
-compatibility: ## Run the last release's Python and Node.js tests and examples against this build. Set RELEASE=COMMIT for an earlier one.
-	bash bindings-python/test.sh --install
-	bash bindings-node/test.sh --install
-	target/python/venv/bin/python -B tests/compatibility/run.py $(RELEASE)
+compatibility: lint ## Check this build against the manual of the last release. Set ALL=1 to include the unchanged examples.
+	bash tools/compatibility/run.sh $(if $(ALL),--all)
 
 bench: ## Run the benchmarks and compare the results with their targets. Needs Valgrind.
 	bash tools/bench.sh

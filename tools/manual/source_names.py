@@ -23,6 +23,7 @@ NOT_IN_THE_REPOSITORY = re.compile(
     r"""
     (target|\.venv|node_modules)/.*                             # Build output
     | palette/palette-maas-subset.* | cluster-api/KIND\.json    # The folder that `VENDOR_SPECS` names
+    | tests/fixtures/stored-data-VERSION                        # The folder that a release adds
     | cluster/pool/node(/verb)?                                 # The formats of the engine's IDs
     | actionlint | advisories\.ignore                           # Another program, and a setting of cargo-deny
     """,

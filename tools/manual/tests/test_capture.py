@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from capture import process
+from capture import process, unexpected_statuses
 from comparison import comparable
 
 BINARY = Path(os.environ["PALETTE_MAAS_BINARY"])
@@ -44,6 +44,14 @@ name: lab
     page = write(tmp_path, before.format("old", "old"))
     assert capture(page) == []
     assert page.read_text() == before.format("NAME: LAB", "hello http://127.0.0.1:5240/MAAS /home/user/a")
+
+
+def test_another_manual_is_judged_by_exit_status_with_its_own_examples(tmp_path: Path) -> None:
+    examples = tmp_path / "examples"
+    examples.mkdir()
+    (examples / "old.yaml").write_text("name: lab\n")
+    page = write(tmp_path, "```console\n$ cat $EXAMPLES/old.yaml\nstale\n$ cat $EXAMPLES/cluster.yaml\n```\n")
+    assert [error.line for error in unexpected_statuses(page, BINARY, examples)] == [4]
 
 
 def test_check_reports_stale_output_without_changing_the_page(tmp_path: Path) -> None:
