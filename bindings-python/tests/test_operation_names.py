@@ -13,14 +13,13 @@ ROOT = Path(__file__).parents[2]
 # The operations that only some languages have, and why.
 DIFFERENCES = {
     "Driver": [
-        ("rust", "start ask gateway_question", "entry points of the bindings"),
-        ("rust", "preview_gateway apply_gateway", "`preview` and `apply` with separate positions"),
+        ("rust", "gateway_question", "the other languages call it from `gateway_wizard`"),
         ("rust", "check_profile preview_profile apply_profile preview_delete_profile", "the other languages pass a profile document to the usual calls"),
         ("rust", "describe_with_patches", "the other languages pass `patches` to `describe`"),
         ("rust", "workers", "the other languages pass hooks to `service` and `repair`"),
         (
             "rust",
-            "submit preview_abort follow follow_gateway describe_for_cluster_api profile_options place_of describe_plan has_nodes_in_region",
+            "preview_abort follow follow_gateway describe_for_cluster_api profile_options place_of describe_plan has_nodes_in_region",
             "building blocks of CLI commands",
         ),
     ],
