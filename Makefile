@@ -101,7 +101,6 @@ live: ## Test against your own MAAS and Palette. To allow changes, set ARGS="--m
 simulation = cargo test --locked --release -p lifecycle-driver --test simulation -- --nocapture --test-threads 1
 
 prove explore: export PROVE = 1
-prove: export PROPTEST_RNG_SEED ?= 372
 prove: ## Run the long tests with fixed seeds: exhaustive searches, soak tests, fault injection, python-libmaas compatibility and a browser check.
 	cargo test --locked --release -p lifecycle-core --test it -- --nocapture search:: fleets:: hostile_json:: golden:: large_pools::
 	cargo test --locked --release -p lifecycle-core --test repair -- --nocapture --test-threads 2
@@ -112,7 +111,10 @@ prove: ## Run the long tests with fixed seeds: exhaustive searches, soak tests, 
 	bash tests/page.sh
 	$(simulation)
 
-explore: ## Run the random fleets and the whole-system simulation with fresh seeds.
+explore: export PROPTEST_RNG_SEED := $(or $(PROPTEST_RNG_SEED),$(shell echo $$RANDOM$$RANDOM))
+explore: ## Run the property tests, the random fleets and the whole-system simulation with fresh seeds.
+	@echo "To repeat the property tests, set PROPTEST_RNG_SEED=$$PROPTEST_RNG_SEED"
+	env -u PROVE $(MAKE) --no-print-directory rust-quick
 	cargo test --locked --release -p lifecycle-core --test it -- fleets:: large_pools::
 	SEEDS=fresh $(simulation) random_histories
 

@@ -28,7 +28,7 @@ mkdir -p "$output/mutants.out"
 "${mutants[@]}" --list | "${PYTHON:-python3}" -c "$skipped" "${SEED:-1}" "${COUNT:-60}" "${MATCH:-}" >"$output/mutants.out/caught.txt"
 
 # A changed snapshot must fail its test, and not be accepted.
-export INSTA_UPDATE=no PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED:-372} PROPTEST_MAX_SHRINK_ITERS=0 RUST_BACKTRACE=0
+export INSTA_UPDATE=no PROPTEST_MAX_SHRINK_ITERS=0 RUST_BACKTRACE=0
 export CARGO_TARGET_DIR=$output/build CARGO_INCREMENTAL=1 CARGO_PROFILE_DEV_DEBUG=false
 run() { # ARGUMENT…
     # Each run has a new copy of the source, but the build folder still has the last mutant.

@@ -414,7 +414,7 @@ fn paused_runtime() -> tokio::runtime::Runtime {
         .unwrap()
 }
 
-/// Runs the property test. Requires some descriptions to be accepted, so that it cannot pass vacuously.
+/// Runs the property test. Only a case with an accepted description counts, so that it cannot pass vacuously.
 fn run_property_test(strategy: impl Strategy<Value = MachineDescription>) {
     let runtime = paused_runtime();
     let fixture = runtime.block_on(Fixture::start());
@@ -423,29 +423,22 @@ fn run_property_test(strategy: impl Strategy<Value = MachineDescription>) {
         StorageLayout::Lvm,
         StorageLayout::Blank,
     ]);
-    let accepted = std::cell::Cell::new(0);
-    let cases = std::env::var("PROVE").map_or(20, |cases| cases.parse().unwrap_or(1000));
+    let cases = std::env::var("PROVE").map_or(10, |cases| cases.parse().unwrap_or(1000));
     let config = ProptestConfig {
         cases,
+        max_global_rejects: cases * 100,
         failure_persistence: None,
         ..ProptestConfig::default()
     };
     let outcome =
         TestRunner::new(config).run(&(layouts, vec(strategy, 1..4)), |(layout, descriptions)| {
-            accepted.set(
-                accepted.get()
-                    + runtime.block_on(fixture.apply_and_verify(&layout, &descriptions))?,
-            );
+            let accepted = runtime.block_on(fixture.apply_and_verify(&layout, &descriptions))?;
+            prop_assume!(accepted > 0);
             Ok(())
         });
     if let Err(error) = outcome {
         panic!("{error}");
     }
-    assert!(
-        accepted.get() > 4,
-        "only {} descriptions were accepted",
-        accepted.get()
-    );
 }
 
 #[test]
