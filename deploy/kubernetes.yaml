@@ -41,7 +41,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: palette-maas
-          image: localhost/palette-maas:0.1.0
+          image: localhost/palette-maas:0.2.0
           imagePullPolicy: IfNotPresent
           args: [apply, /pools/pools.yaml, --watch, --yes, --listen, "0.0.0.0:9090"]
           envFrom:

@@ -148,22 +148,12 @@ fn move_duration(object: &mut Value, from: &str, to: &str) {
     }
 }
 
-/// Parses a duration such as `1h30m` into seconds.
+/// Parses a Go duration of whole seconds, such as `1h30m`.
 fn parse_duration_seconds(length: &str) -> Option<u64> {
-    let mut seconds = 0;
-    let mut number = String::new();
-    for letter in length.chars() {
-        let unit = match letter {
-            '0'..='9' => {
-                number.push(letter);
-                continue;
-            }
-            'h' => 3600,
-            'm' => 60,
-            's' => 1,
-            _ => return None,
-        };
-        seconds += std::mem::take(&mut number).parse::<u64>().ok()? * unit;
-    }
-    (number.is_empty() || number == "0").then_some(seconds)
+    // Go needs no unit for zero.
+    let length = if length == "0" { "0s" } else { length };
+    let duration = length.parse::<jiff::SignedDuration>().ok()?;
+    u64::try_from(duration.as_secs())
+        .ok()
+        .filter(|_| duration.subsec_nanos() == 0)
 }

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use console::{Style, Term, measure_text_width};
+use console::{Style, Term};
 use lifecycle_driver::stepwise::RunEstimate;
 use lifecycle_driver::{Line, LineKind, PlanView};
 
@@ -34,7 +34,7 @@ impl Layout {
     fn format_line(self, line: &Line) -> String {
         let style = style_of(line.kind).force_styling(self.has_colour);
         let label = style.apply_to(&line.label).to_string();
-        line.wrapped(&label, self.width.unwrap_or(usize::MAX), measure_text_width)
+        line.wrapped(&label, self.width.unwrap_or(usize::MAX))
     }
 }
 

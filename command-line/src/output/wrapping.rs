@@ -46,12 +46,7 @@ fn wrap_line(line: &str, width: usize) -> String {
         Some((at, column)) if column + Line::MIN_TEXT_WIDTH <= width => (at, column),
         _ => (margin, margin + 4),
     };
-    Line::wrap_text(
-        &line[..start],
-        &line[start..],
-        (indent, width),
-        measure_text_width,
-    )
+    Line::wrap_text(&line[..start], &line[start..], indent, width)
 }
 
 #[cfg(test)]

@@ -1,10 +1,9 @@
 //! Reading files and streams with a size limit, so that a wrong path such as `/dev/zero` cannot exhaust memory.
 
+use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
-
-use untrusted_text::encoding::to_utf8;
 
 /// Maximum size of a configuration file, such as a document, a plan, a kubeconfig, a key or user data: 32 MiB.
 pub const MAX_FILE_BYTES: usize = 32 << 20;
@@ -22,7 +21,25 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
 /// # Errors
 /// As [`read_at_most`], and [`ErrorKind::InvalidData`] for another encoding.
 pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
-    io::read_to_string(&*to_utf8(&read(path)?))
+    decode(&read(path)?).map(Cow::into_owned)
+}
+
+/// Decodes UTF-8, or UTF-16 with a byte order mark. Strips the mark.
+///
+/// # Errors
+/// [`ErrorKind::InvalidData`], with the line number, for another encoding.
+pub fn decode(bytes: &[u8]) -> io::Result<Cow<'_, str>> {
+    let (text, encoding, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    if !has_errors {
+        return Ok(text);
+    }
+
+    let valid = text
+        .chars()
+        .take_while(|character| *character != char::REPLACEMENT_CHARACTER);
+    let line = valid.filter(|character| *character == '\n').count() + 1;
+    let message = format!("not valid {} at line {line}", encoding.name());
+    Err(io::Error::new(ErrorKind::InvalidData, message))
 }
 
 /// Reads a file of at most `limit` bytes. The file may be a pipe or a device.
@@ -72,6 +89,21 @@ pub fn size_text(bytes: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn text_is_decoded_by_its_byte_order_mark_or_rejected() {
+        for bytes in [
+            &b"a\n\xc3\xa9"[..],
+            b"\xef\xbb\xbfa\n\xc3\xa9",
+            b"\xff\xfea\0\n\0\xe9\0",
+            b"\xfe\xff\0a\0\n\0\xe9",
+        ] {
+            assert_eq!(decode(bytes).unwrap(), "a\né");
+        }
+        let error = |bytes| decode(bytes).unwrap_err().to_string();
+        assert_eq!(error(b"a\n\xe9"), "not valid UTF-8 at line 2");
+        assert_eq!(error(b"\xff\xfea\0b"), "not valid UTF-16LE at line 1");
+    }
 
     #[test]
     fn stream_is_read_up_to_the_limit_and_no_further() {

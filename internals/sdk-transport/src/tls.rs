@@ -4,6 +4,7 @@
     allow(dead_code, reason = "a custom transport must provide its own TLS")
 )]
 
+use std::borrow::Cow;
 use std::{
     fmt,
     path::{Path, PathBuf},
@@ -27,7 +28,6 @@ use rustls::{
 };
 
 pub use crate::TlsOptions;
-use crate::text::encoding::to_utf8;
 use crate::{Error, ErrorKind, Secret, environment, tls_options::Identity};
 
 /// Installs a process-wide rustls crypto provider (`ring` by default), unless a provider is already installed.
@@ -114,7 +114,7 @@ impl TlsOptions {
         let mut given = Vec::new();
         for pem in &self.ca_pem {
             let before = given.len();
-            given.extend(CertificateDer::pem_slice_iter(&to_utf8(pem)).flatten());
+            given.extend(CertificateDer::pem_slice_iter(decode_pem(pem).as_bytes()).flatten());
             if given.len() == before {
                 return Err(
                     Error::invalid_input("the CA certificate is not in PEM format").with_hint(
@@ -199,7 +199,7 @@ impl ClientIdentity {
     /// [`Tls`](crate::ErrorKind::Tls) if the key does not match the certificate.
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
         let renewed = crate::client_certificate::load(
-            &to_utf8(pem.expose().as_bytes()),
+            decode_pem(pem.expose().as_bytes()).as_bytes(),
             &*crypto_provider()?,
         )?;
         let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
@@ -297,7 +297,7 @@ fn load_certificates(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>
             RootCertStore::empty().add(certificate.clone()).is_ok()
         };
         found.extend(
-            CertificateDer::pem_slice_iter(&to_utf8(&pem))
+            CertificateDer::pem_slice_iter(decode_pem(&pem).as_bytes())
                 .flatten()
                 .filter(readable),
         );
@@ -447,4 +447,8 @@ impl ServerCertVerifier for Verifier {
             .signature_verification_algorithms
             .supported_schemes()
     }
+}
+/// Decodes a PEM file. A comment in another encoding does no harm.
+fn decode_pem(pem: &[u8]) -> Cow<'_, str> {
+    encoding_rs::UTF_8.decode(pem).0
 }

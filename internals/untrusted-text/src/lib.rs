@@ -5,8 +5,6 @@
 extern crate alloc;
 
 #[doc(hidden)]
-pub mod encoding;
-#[doc(hidden)]
 pub mod secret_names;
 #[doc(hidden)]
 pub mod spelling;

@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use sdk_transport::text::encoding::to_utf8;
 use sdk_transport::{Error, file};
 
 /// Returns the text of a file, and its name for messages.
@@ -78,22 +77,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         let error = file::too_large(file::MAX_FILE_BYTES);
         return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
     }
-    if bytes.starts_with(b"\x1f\x8b") {
-        return Err(
-            Error::invalid_input(format!("{file} is compressed with gzip"))
-                .with_hint("decompress the file with `gunzip`"),
-        );
-    }
-
-    // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
-    let is_marked = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-    let text = String::from_utf8(to_utf8(bytes).into_owned()).ok();
-    let text = text.filter(|_| is_marked || !bytes.contains(&0));
-
-    text.ok_or_else(|| {
-        let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);
-        let line = bytes[..valid].iter().filter(|byte| **byte == b'\n').count() + 1;
-        Error::invalid_input(format!("{file} is not valid UTF-8 at line {line}"))
-            .with_hint("save the file as UTF-8")
+    file::decode(bytes).map(Into::into).map_err(|error| {
+        Error::invalid_input(format!("{file} is {error}")).with_hint("save the file as UTF-8 text")
     })
 }

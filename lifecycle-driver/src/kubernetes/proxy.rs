@@ -1,8 +1,5 @@
 //! Selects the proxy for an API server as `kubectl` does: `proxy-url`, or else `HTTPS_PROXY` and `NO_PROXY`.
 
-use std::net::IpAddr;
-
-use ipnet::IpNet;
 use sdk_transport::route::{ProxyServer, bypasses_proxy};
 use sdk_transport::url::is_loopback;
 use sdk_transport::{Error, Proxy};
@@ -31,10 +28,7 @@ pub(super) fn select_proxy(
     let Some((name, url)) = variable(["HTTPS_PROXY", "https_proxy"]) else {
         return Ok(Proxy::None);
     };
-    if is_loopback(server)
-        || bypasses_proxy(server, &no_proxy)
-        || matches_no_proxy(server, &no_proxy)
-    {
+    if is_loopback(server) || matches_no_proxy(server, &no_proxy) {
         return Ok(Proxy::None);
     }
 
@@ -51,45 +45,23 @@ fn parse_proxy_url(url: &str, source: &str) -> Result<Proxy, Error> {
     Ok(Proxy::Always(url.trim_end_matches('/').to_owned()))
 }
 
-/// Returns whether an entry of `NO_PROXY` matches the server in `kubectl`, which knows more forms than curl.
-///
-/// An entry is `*`, an address, a CIDR, a domain with its subdomains, or (with a leading dot) only the subdomains.
-/// Addresses and domains can have a port.
+/// Returns whether `NO_PROXY` covers the server. Beyond curl's forms, `kubectl` knows `*.DOMAIN` and `HOST:PORT`.
 fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
-    let host = server.host_str().unwrap_or_default();
-    let host = host.trim_matches(['[', ']']).to_ascii_lowercase();
-    let address: Option<IpAddr> = host.parse().ok();
-    let port = server.port_or_known_default();
-
-    no_proxy.split(',').map(str::trim).any(|entry| {
-        let entry = entry.to_ascii_lowercase();
-        if entry == "*" {
-            return true;
+    let port = format!(":{}", server.port_or_known_default().unwrap_or_default());
+    let covers = |entry: &str| {
+        let host = entry.strip_suffix(&port).unwrap_or(entry);
+        match host.strip_prefix("*.") {
+            Some(domain)
+                if server
+                    .host_str()
+                    .is_some_and(|own| own.eq_ignore_ascii_case(domain)) =>
+            {
+                false
+            }
+            domain => bypasses_proxy(server, domain.unwrap_or(host)),
         }
-        if let Ok(range) = entry.parse::<IpNet>() {
-            return address.is_some_and(|address| range.contains(&address));
-        }
-
-        let is_bare_address = entry.parse::<IpAddr>().is_ok();
-        let (name, has_port) = match entry.rsplit_once(':') {
-            Some((name, given)) if !is_bare_address => (name, given.parse().ok() == port),
-            _ => (&*entry, true),
-        };
-        let name = name.trim_matches(['[', ']']);
-        if let Ok(exempt) = name.parse::<IpAddr>() {
-            return has_port && address == Some(exempt);
-        }
-
-        let name = name
-            .strip_prefix('*')
-            .filter(|rest| rest.starts_with('.'))
-            .unwrap_or(name);
-        let domain = name.trim_start_matches('.');
-        let is_subdomain = host
-            .strip_suffix(domain)
-            .is_some_and(|rest| rest.ends_with('.'));
-        has_port && !domain.is_empty() && (is_subdomain || host == name)
-    })
+    };
+    bypasses_proxy(server, no_proxy) || no_proxy.split(',').map(str::trim).any(covers)
 }
 
 #[cfg(test)]
@@ -124,6 +96,7 @@ mod tests {
             (server, " LAB.example ,other", true),
             (server, ".lab.example", true),
             (server, "*.lab.example", true),
+            (server, "*.api.lab.example", false),
             (server, "api.lab.example", true),
             (server, ".api.lab.example", true),
             (server, "b.example", false),

@@ -128,7 +128,7 @@ fn format_plan(view: &PlanView, mask: Mask) -> String {
 }
 
 fn format_lines(lines: &[Line]) -> String {
-    let wrap = |line: &Line| line.wrapped(&line.label, BLOCK_WIDTH, |text| text.chars().count());
+    let wrap = |line: &Line| line.wrapped(&line.label, BLOCK_WIDTH);
     lines.iter().map(wrap).collect()
 }
 

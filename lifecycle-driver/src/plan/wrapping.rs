@@ -1,11 +1,11 @@
 //! Wraps the lines of a plan at words.
 
+use textwrap::core::{Word, display_width};
+use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
+
 use super::line::{Line, LineKind};
 
 const MAX_REMARK_BYTES: usize = 32;
-
-/// Returns the number of columns that a text takes.
-type Measure = fn(&str) -> usize;
 
 impl Line {
     /// Wrapped text is indented to its column only if this many characters then fit on a line.
@@ -13,39 +13,35 @@ impl Line {
 
     /// Formats the line with a line break after it. `label` is the line's label as it is to be shown.
     #[must_use]
-    pub fn wrapped(&self, label: &str, width: usize, measure: Measure) -> String {
+    pub fn wrapped(&self, label: &str, width: usize) -> String {
         let start = format!("{label}{}", self.columns);
-        let column = measure(&start);
+        let column = display_width(&start);
         let is_plain_heading = self.columns.is_empty() && self.kind == LineKind::Heading;
         let indent = if !is_plain_heading && column + Self::MIN_TEXT_WIDTH <= width {
             column
         } else {
             4
         };
-        Self::wrap_text(&start, &self.text, (indent, width), measure) + "\n"
+        Self::wrap_text(&start, &self.text, indent, width) + "\n"
     }
 
     /// Appends `text` to the `start` of a line. Further lines are indented by `indent`.
     #[must_use]
-    pub fn wrap_text(
-        start: &str,
-        text: &str,
-        (indent, width): (usize, usize),
-        measure: Measure,
-    ) -> String {
-        let mut out = start.to_owned();
-        let mut column = measure(start);
-        for word in split_at_line_breaks(text) {
-            let can_break = column > indent && word != " ";
-            if can_break && column + measure(word.trim_end()) > width {
-                out.truncate(out.trim_end().len());
-                out += &format!("\n{:indent$}", "");
-                column = indent;
-            }
-            out += word;
-            column += measure(word);
+    pub fn wrap_text(start: &str, text: &str, indent: usize, width: usize) -> String {
+        if text.is_empty() {
+            return start.to_owned();
         }
-        out
+        let indent = " ".repeat(indent);
+        let words =
+            WordSeparator::Custom(|text| Box::new(split_at_line_breaks(text).map(Word::from)));
+        let options = Options::new(width)
+            .initial_indent(start)
+            .subsequent_indent(&indent)
+            .word_separator(words)
+            .word_splitter(WordSplitter::NoHyphenation)
+            .wrap_algorithm(WrapAlgorithm::FirstFit)
+            .break_words(false);
+        textwrap::fill(text, options)
     }
 }
 

@@ -1,19 +1,7 @@
 //! Writes valid archives, with headers and checksums but without compression.
 
-/// CRC-32 as xz and gzip use it.
-fn crc32(bytes: &[u8]) -> u32 {
-    let mut crc = u32::MAX;
-    for byte in bytes {
-        crc ^= u32::from(*byte);
-        for _ in 0..8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 & (crc & 1).wrapping_neg());
-        }
-    }
-    !crc
-}
-
 fn append_crc32(mut bytes: Vec<u8>) -> Vec<u8> {
-    let crc = crc32(&bytes);
+    let crc = crc32fast::hash(&bytes);
     bytes.extend(crc.to_le_bytes());
     bytes
 }
@@ -89,7 +77,7 @@ pub(crate) fn tar_xz<'c>(files: impl Iterator<Item = (String, &'c [u8])>) -> Vec
     xz.extend(&index);
 
     let footer = [size.to_le_bytes().as_slice(), &no_check].concat();
-    xz.extend(crc32(&footer).to_le_bytes());
+    xz.extend(crc32fast::hash(&footer).to_le_bytes());
     xz.extend(footer);
     xz.extend(b"YZ");
     xz
@@ -110,7 +98,7 @@ pub fn tar_gz(name: &str, content: &[u8]) -> Vec<u8> {
         gz.extend((!length).to_le_bytes());
         gz.extend(chunk);
     }
-    gz.extend(crc32(&tar).to_le_bytes());
+    gz.extend(crc32fast::hash(&tar).to_le_bytes());
     gz.extend(u32::try_from(tar.len()).unwrap_or(u32::MAX).to_le_bytes());
     gz
 }

@@ -95,7 +95,13 @@ impl SavedRegion {
             #[serde(default)]
             version: u64,
         }
-        let text = &*untrusted_text::encoding::to_utf8(text);
+        let (text, _, has_errors) = encoding_rs::UTF_8.decode(text);
+        if has_errors {
+            return Err(TestbedError::Region(serde::de::Error::custom(
+                "the file is not valid UTF-8",
+            )));
+        }
+        let text = text.as_bytes();
         // Check the version first, because a later release may change the rest of the format.
         let Head { version } = serde_json::from_slice(text).map_err(TestbedError::Region)?;
         if version > Self::VERSION {

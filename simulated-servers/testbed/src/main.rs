@@ -60,15 +60,20 @@ struct Arguments {
 }
 
 /// Reads the file of `--objects`, which may have up to 32 MiB.
-fn read_objects(path: &Path) -> io::Result<Vec<u8>> {
+fn read_objects(path: &Path) -> io::Result<Map<String, Value>> {
     const LIMIT: u64 = 32 << 20;
     let mut file = File::open(path)?.take(LIMIT + 1);
     let mut bytes = Vec::new();
     file.read_to_end(&mut bytes)?;
-    match file.limit() {
-        0 => Err(io::Error::other("the file exceeds the limit of 32 MiB")),
-        _ => Ok(bytes),
+    if file.limit() == 0 {
+        return Err(io::Error::other("the file exceeds the limit of 32 MiB"));
     }
+
+    let (text, _, has_errors) = encoding_rs::UTF_8.decode(&bytes);
+    if has_errors {
+        return Err(io::Error::other("the file is not valid UTF-8"));
+    }
+    Ok(serde_json::from_str(&text)?)
 }
 
 #[tokio::main]
@@ -104,12 +109,7 @@ async fn main() -> ExitCode {
     }
 
     if let Some(file) = &arguments.objects {
-        let objects = read_objects(file).map_err(|error| error.to_string());
-        let objects = objects.and_then(|text| {
-            serde_json::from_slice::<Map<String, Value>>(&untrusted_text::encoding::to_utf8(&text))
-                .map_err(|error| error.to_string())
-        });
-        match objects {
+        match read_objects(file) {
             Ok(objects) => {
                 let objects = objects.iter();
                 builder =

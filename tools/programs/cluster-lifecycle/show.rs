@@ -4,7 +4,7 @@ use std::io::Write;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use console::{Style, Term, measure_text_width, style};
+use console::{Style, Term, style};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use lifecycle_core::{Plan, duration_text};
 use lifecycle_driver::document::DocumentError;
@@ -416,16 +416,12 @@ impl Reporter {
 
     /// Prints a line that wraps at words, and continues at the column `indent`.
     fn print_wrapped_line(&self, text: &str, indent: usize) {
-        let mut line = String::new();
-        for word in text.split_inclusive(' ') {
-            if measure_text_width(&line) + measure_text_width(word.trim_end()) > self.output_width()
-            {
-                self.print_line(line.trim_end());
-                line = " ".repeat(indent);
-            }
-            line.push_str(word);
-        }
-        self.print_line(&line);
+        self.print_line(&lifecycle_driver::Line::wrap_text(
+            "",
+            text,
+            indent,
+            self.output_width(),
+        ));
     }
 
     fn print_json(&self, value: &impl Serialize) {

@@ -186,14 +186,15 @@ fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
     let hint = "check the path, or create a snapshot with `palette-maas twin save FILE`";
     let text = text.map_err(|error| unreadable(error.to_string()).with_hint(hint))?;
-    let text = sdk_transport::text::encoding::to_utf8(&text);
+    let text = sdk_transport::file::decode(&text).map_err(|error| unreadable(error.to_string()))?;
+    let text = text.as_bytes();
     // A snapshot consists of lists from MAAS, so it has their limits.
     let check = |text: &[u8], elements| {
         let checked = ListSize::default().add_page(text, elements, false, &Limits::default());
         checked.map_err(|error| unreadable(error.message().to_owned()))
     };
-    check(&text, 0)?;
-    let region = SavedRegion::read(&text).map_err(|error| match error {
+    check(text, 0)?;
+    let region = SavedRegion::read(text).map_err(|error| match error {
         TestbedError::NewerRegion(_) => unreadable(error.to_string()),
         error => unreadable(error.to_string())
             .with_hint("create a snapshot with `palette-maas twin save FILE`"),
