@@ -4,7 +4,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_driver::{
     Driver, ManagementCluster, Remainder, WatchOptions, document,
-    ffi::{self, AnyDriver, Limits},
+    ffi::{self, AnyDriver, RunRequest},
     pools::{HookReplies, HookedOperation, OperationItem, PoolDriver},
 };
 use napi::{
@@ -56,7 +56,7 @@ impl Options {
         }
         match (self.maas_endpoint, self.maas_api_key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
-            (None, Some(key)) => driver.account_api_key(key),
+            (None, Some(key)) => driver.maas_api_key(key),
             (_, None) => driver,
         }
     }
@@ -222,7 +222,7 @@ impl NativeOperation {
     ) -> String {
         let begin = || {
             let mut driver = driver.require_driver()?;
-            driver = driver.limited(&parse_json::<Limits>(&limits)?)?;
+            driver = driver.limited(&parse_json::<RunRequest>(&limits)?)?;
             let arguments = parse_json(&arguments)?;
             let environment = call::parse_environment(&environment)?;
             let start = || driver.start(&name, arguments, &hooks);
@@ -239,7 +239,7 @@ impl NativeOperation {
     /// Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready.
     #[napi]
     pub fn answer(&self, question: u32, failure: Option<String>, ready: bool) {
-        lock(&self.answers).give(question, failure.map_or(Ok(ready), Err));
+        lock(&self.answers).reply(question, failure.map_or(Ok(ready), Err));
     }
 
     /// Runs the operation, and sends each event and hook request to JavaScript.

@@ -73,8 +73,7 @@ fn call_engine_function(
             );
             to_canonical_json(&admitted.map_err(refusal_to_error)?)
         }
-        // A controller calls this at every poll, and only the engine's copy of the parser is optimised for speed.
-        ("decide", [world]) => lifecycle_core::decide_json(world).map_err(|refusal| {
+        ("decide", [world]) => lifecycle_core::decide_from_text(world).map_err(|refusal| {
             let error = parse_argument::<World>("world", world).err();
             error.unwrap_or_else(|| refusal_to_error(refusal))
         }),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use sdk_transport::{
     Error, Settings,
     definition::{Definition, Field, Options, Recorded, Type},
-    input, warning,
+    input,
 };
 use serde::{
     Deserialize, Deserializer,
@@ -117,18 +117,11 @@ fn normalize_name(name: &str) -> String {
     name.replace('_', "").to_lowercase()
 }
 
-/// A number of seconds above this threshold (over two hours) was probably meant as milliseconds.
-const MAX_PLAUSIBLE_SECONDS: f64 = 10_000.0;
-
-/// Converts the durations in a call's options to seconds, which the call definition uses.
-///
-/// `free_timeout_ms` is in milliseconds. `free_timeout` is in seconds, as in earlier releases.
+/// Converts the durations in a call's options, such as `free_timeout_ms`, to the seconds that the call definition uses.
 pub(crate) fn convert_durations_to_seconds(
     definition: &Definition,
     given: &mut Map<String, Value>,
 ) -> Result<(), Error> {
-    // The call's own timeout, already converted from milliseconds.
-    let timeout = given.get("timeout").and_then(Value::as_f64);
     let is_duration = |field: &&Field| matches!(field.kind.required().0, Type::Duration);
     for Field { name, .. } in definition.fields().filter(is_duration) {
         let in_milliseconds = format!("{name}_ms");
@@ -145,31 +138,16 @@ pub(crate) fn convert_durations_to_seconds(
                 .with_operation(definition.name)
         };
 
-        let seconds = given.get(*name).and_then(Value::as_f64);
+        if given.contains_key(*name) {
+            return Err(refused(format!("unknown option `{name}`")));
+        }
         if let Some(time) = given.remove(&in_milliseconds) {
-            if given.contains_key(*name) {
-                return Err(refused(format!(
-                    "`{name}` and `{in_milliseconds}` cannot both be set"
-                )));
-            }
             let Some(time) = time.as_f64().filter(|time| *time >= 0.0) else {
                 return Err(refused(format!(
                     "`{in_milliseconds}` must be a number of 0 or more"
                 )));
             };
             given.insert((*name).to_owned(), json!(time / 1000.0));
-        } else if let Some(seconds) = seconds.filter(|seconds| *seconds >= MAX_PLAUSIBLE_SECONDS) {
-            let what = format!(
-                "`{name}` is in seconds, so {seconds} means {:.1} hours",
-                seconds / 3600.0
-            );
-            // A value as large as `timeoutMs` was certainly meant as milliseconds.
-            if timeout.is_some_and(|timeout| seconds >= timeout * 1000.0) {
-                return Err(refused(what));
-            }
-            warning::warn(&format!(
-                "{what}; for milliseconds, use `{in_milliseconds}`"
-            ));
         }
     }
     Ok(())

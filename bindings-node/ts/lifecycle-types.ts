@@ -238,7 +238,7 @@ export interface AppliedCluster {
   name: string;
   /** The cluster's UID. */
   uid: string;
-  /** Warnings from planning. See `warnings`. */
+  /** Risks, document fields that had no effect, and changes that other clients made during the operation. */
   warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
@@ -716,16 +716,6 @@ export interface ClusterSpec {
 /** The stable code of a refusal or a warning. */
 export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'W_EMPTY_VALUE' | 'W_NO_ZONES' | 'W_NO_PROGRESS' | 'W_NOT_REPORTED' | 'W_BINDING_KEPT' | 'W_NAMESPACE_KEPT' | 'E_NOT_MENTIONED' | 'W_SAME_REVISION';
 
-/** The planned and observed figures of an operation. */
-export interface Comparison {
-  /** The figures that differ. */
-  differences: Difference[];
-  /** The observed figures. */
-  observed: Figures;
-  /** The planned figures, with median durations. */
-  planned: Figures;
-}
-
 /** A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines. */
 export interface Condition {
   /** Details of the condition, such as the affected node. */
@@ -817,22 +807,6 @@ export interface ControlPlaneDocument {
 /** The resources that an operation created or may have created, in the order in which to remove them. */
 export type Created = Resource[];
 
-/** The result of creating a cluster. */
-export interface CreatedCluster {
-  /** The resources that the operation created. */
-  created: Created;
-  /** Seconds until the cluster was running and healthy, on the driver's clock. */
-  duration_s: number;
-  /** The last observed status of the cluster. */
-  look: DriverStatus;
-  /** The cluster name. */
-  name: string;
-  /** The cluster's UID in Palette. */
-  uid: string;
-  /** Formats the value as text. */
-  toString(): string;
-}
-
 /**
  * The result of `decide`: the actions to execute now, the current status, and the reasons for both.
  *
@@ -905,6 +879,8 @@ export interface DeletionPreview {
   machines: string[];
   /** The name of the cluster, gateway or machine pools. */
   name: string;
+  /** Problems that do not prevent the deletion, such as checks that were skipped. */
+  warnings?: Problem[];
   /**
    * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
    *
@@ -1357,18 +1333,6 @@ export interface Features {
 
 /** A figure of an operation that can differ from the plan. */
 export type Figure = 'peak_machines' | 'min_available' | 'new_nodes' | 'duration';
-
-/** The measurable figures of an operation, either planned or observed. */
-export interface Figures {
-  /** The duration in seconds. */
-  duration_s: number;
-  /** The minimum number of available nodes, by `"cluster/pool"`. */
-  min_available: Record<string, number>;
-  /** The number of new nodes, by `"cluster/pool"`. */
-  new_nodes: Record<string, number>;
-  /** The maximum number of machines allocated at once, by `"cluster/pool"`. */
-  peak_machines: Record<string, number>;
-}
 
 /** An error or warning about a document, request or plan. */
 export interface Finding {
@@ -2359,7 +2323,7 @@ export interface PackOverride {
    * YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
    * relative to the document. Default: the profile's values.
    */
-  values: string;
+  values?: string;
 }
 
 /** One changed value in a Palette pack. A value that may be secret is shown as `(hidden)`. */
@@ -3726,43 +3690,6 @@ export interface UnreadyPack {
   profile: string;
 }
 
-/** The changes and the plan for a cluster update. */
-export interface UpdatePreview {
-  /** The differences between the cluster and the document. */
-  changes: ClusterChange[];
-  /**
-   * Whether Palette will ask for approval before it replaces nodes. See
-   * `approve_repave`.
-   */
-  needs_approval?: boolean;
-  /** The steps that Palette is expected to take. */
-  plan: Plan;
-  /** Risks, and document fields that have no effect on a running cluster or cannot be compared. */
-  warnings?: Problem[];
-  /** Formats the value as text. */
-  toString(): string;
-}
-
-/** The result of updating a cluster. */
-export interface UpdatedCluster {
-  /** The changes that were made. Empty if the cluster was up to date. */
-  changes: ClusterChange[];
-  /** A comparison of the plan with the actual run. */
-  comparison: Comparison;
-  /** The last observed status of the cluster. */
-  look: DriverStatus;
-  /** The cluster name. */
-  name: string;
-  /** The plan from before the update. */
-  plan: Plan;
-  /** The cluster's UID in Palette. */
-  uid: string;
-  /** The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it. */
-  warnings?: Problem[];
-  /** Formats the value as text. */
-  toString(): string;
-}
-
 /** A variable of a cluster profile. */
 export interface VariableDefinition {
   /** Value for clusters that set none. With `options`, it is the label or the value of one option. */
@@ -3959,33 +3886,6 @@ export interface World {
   policy?: Policy;
 }
 
-/** @hidden */
-export type Agreement = SavedPlan;
-
-/** @hidden */
-export type ConditionSeen = ObservedCondition;
-
-/** @hidden */
-export type Look = DriverStatus;
-
-/** @hidden */
-export type Lost = AffectedResource;
-
-/** @hidden */
-export type MachineSeen = ObservedMachine;
-
-/** @hidden */
-export type NodeSeen = ObservedNode;
-
-/** @hidden */
-export type Place = Endpoints;
-
-/** @hidden */
-export type RepairedServers = RepairedMachines;
-
-/** @hidden */
-export type SilentServer = UnhealthyMachine;
-
 /** @internal Types that have a text representation, and the fields that contain such types. */
 export const worded: Record<string, { prints: boolean; fields: Record<string, string> }> = {
   Admission: { prints: false, fields: { warnings: 'Finding' } },
@@ -3997,11 +3897,9 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   Check: { prints: false, fields: { problems: 'Problem' } },
   ClusterChange: { prints: true, fields: {} },
   ClusterPreview: { prints: true, fields: { blockers: 'Problem', changes: 'ClusterChange', plan: 'Plan', warnings: 'Problem' } },
-  Comparison: { prints: false, fields: { differences: 'Difference' } },
-  CreatedCluster: { prints: true, fields: { created: 'Resource' } },
   DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover' } },
   DeletedProfile: { prints: true, fields: {} },
-  DeletionPreview: { prints: true, fields: { blockers: 'Problem' } },
+  DeletionPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   Difference: { prints: true, fields: {} },
   DisownPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   DisownedMachines: { prints: true, fields: { warnings: 'Problem' } },
@@ -4035,6 +3933,4 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   SetCheck: { prints: true, fields: { documents: 'DocumentCheck' } },
   SetOutcome: { prints: true, fields: { documents: 'DocumentOutcome' } },
   SetPreview: { prints: true, fields: { documents: 'DocumentPreview' } },
-  UpdatePreview: { prints: true, fields: { changes: 'ClusterChange', plan: 'Plan', warnings: 'Problem' } },
-  UpdatedCluster: { prints: true, fields: { changes: 'ClusterChange', comparison: 'Comparison', plan: 'Plan', warnings: 'Problem' } },
 };

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_driver::{
     ManagementCluster, WatchOptions, document,
-    ffi::{self, AnyDriver, Limits},
+    ffi::{self, AnyDriver, RunRequest},
     pools::PoolDriver,
 };
 use pyo3::prelude::*;
@@ -131,7 +131,7 @@ impl Driver {
         let driver = driver.watch(watch).without_maas(without_maas);
         let driver = match (endpoint, key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
-            (None, Some(key)) => driver.account_api_key(key),
+            (None, Some(key)) => driver.maas_api_key(key),
             (_, None) => driver,
         };
         let driver = match bootstrap_kubeconfig {
@@ -215,7 +215,7 @@ impl Driver {
     ) -> PyResult<Operation> {
         let mut driver = self.backend.clone();
         if let Some(limits) = limits {
-            let limits: Limits = from_python("", limits, Quoting::Plain)?;
+            let limits: RunRequest = from_python("", limits, Quoting::Plain)?;
             driver = driver.limited(&limits).map_err(|error| to_py_err(&error))?;
         }
         let operation = driver

@@ -1,71 +1,25 @@
-//! Bindings for the lifecycle engine, which take and return either dicts or JSON text.
+//! Bindings for the lifecycle engine.
 
 use std::cell::{Cell, OnceCell};
 use std::time::{Duration, Instant};
 
-use lifecycle_core::{
-    Desired, IsCancelled, NetworkInput, PreviewOptions, Refusal, Request, World, canonical_json,
-    spec::ClusterDocument, unknown_field,
-};
-use pyo3::{exceptions::PyRuntimeError, prelude::*};
-use sdk_transport::{
-    Error,
-    input::{self, Quoting},
-};
-use serde::{Serialize, de::DeserializeOwned};
-use serde_json::Value;
+use lifecycle_core::{IsCancelled, Refusal, unknown_field};
+use pyo3::prelude::*;
+use sdk_transport::{Error, input::Quoting};
+use serde::de::DeserializeOwned;
 
 use crate::{
-    data::{extract_string, from_python, python_to_json, to_python},
+    data::{from_python, python_to_json, to_python},
     error::to_py_err,
 };
 
-/// The format of an engine function's arguments and results.
-trait DataFormat {
-    fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T>;
-    fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>>;
-}
-
-/// Python dicts, lists, strings and integers.
-struct PythonValueFormat;
-
-impl DataFormat for PythonValueFormat {
-    fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
-        from_python(name, value, Quoting::Plain).map_err(|error| {
-            let value = python_to_json(value, name).ok();
-            unknown_field_error::<T>(value).unwrap_or(error)
-        })
-    }
-
-    fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>> {
-        to_python(py, value).map(Bound::unbind)
-    }
-}
-
-/// JSON text. Output is canonical JSON.
-struct JsonTextFormat;
-
-impl DataFormat for JsonTextFormat {
-    fn read<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
-        let text = extract_string(name, value)?;
-        input::from_json(name, &text, Quoting::Plain).map_err(|error| {
-            let value = serde_json::from_str(&text).ok();
-            unknown_field_error::<T>(value).unwrap_or_else(|| to_py_err(&error))
-        })
-    }
-
-    fn write<T: Serialize>(py: Python<'_>, value: &T) -> PyResult<Py<PyAny>> {
-        let text =
-            canonical_json(value).map_err(|error| PyRuntimeError::new_err(error.to_string()))?;
-        Ok(text.into_pyobject(py)?.into_any().unbind())
-    }
-}
-
-/// Returns a `RefusedError` if the value has an unknown or unsupported field. Other invalid values raise
-/// `InvalidInputError`.
-fn unknown_field_error<T: DeserializeOwned>(value: Option<Value>) -> Option<PyErr> {
-    let refusal = unknown_field::<T>(&value?)?;
-    Some(to_py_err(&refusal_to_error(&refusal)))
+/// Reads an argument. An unknown or unsupported field raises `RefusedError`, and any other fault `InvalidInputError`.
+fn read_argument<T: DeserializeOwned>(name: &str, value: &Bound<'_, PyAny>) -> PyResult<T> {
+    from_python(name, value, Quoting::Plain).map_err(|error| {
+        let value = python_to_json(value, name).ok();
+        let refusal = value.and_then(|value| unknown_field::<T>(&value));
+        refusal.map_or(error, |refusal| to_py_err(&refusal_to_error(&refusal)))
+    })
 }
 
 /// Converts an engine refusal to an error, in the same way as the other language bindings.
@@ -117,76 +71,88 @@ fn call_engine(py: Python<'_>, name: &str, arguments: &Bound<'_, PyAny>) -> PyRe
 
 /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
 #[pyfunction]
-fn decide(py: Python<'_>, world: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
-    let world = PythonValueFormat::read("world", world)?;
-    PythonValueFormat::write(py, &py.detach(|| lifecycle_core::decide(&world)))
+fn decide<'py>(py: Python<'py>, world: &Bound<'_, PyAny>) -> PyResult<Bound<'py, PyAny>> {
+    let world = read_argument("world", world)?;
+    to_python(py, &py.detach(|| lifecycle_core::decide(&world)))
 }
 
-/// Returns a cluster's next actions as `decide` does, but takes JSON text and returns canonical JSON.
+/// Validates a desired state on its own, without the observed state, and returns any errors and warnings.
 #[pyfunction]
-fn decide_json(py: Python<'_>, world: &Bound<'_, PyAny>) -> PyResult<String> {
-    let text = extract_string("world", world)?;
-    // A controller calls this at every poll, and only the engine's copy of the parser is optimised for speed.
-    let decision = py.detach(|| lifecycle_core::decide_json(&text));
-    decision.map_err(|refusal| {
-        let error = JsonTextFormat::read::<World>("world", world).err();
-        error.unwrap_or_else(|| to_py_err(&refusal_to_error(&refusal)))
-    })
+fn validate<'py>(py: Python<'py>, desired: &Bound<'_, PyAny>) -> PyResult<Bound<'py, PyAny>> {
+    let desired = read_argument("desired", desired)?;
+    to_python(py, &py.detach(|| lifecycle_core::validate(&desired)))
 }
 
-/// Defines two Python functions for each engine function: one for values and one for JSON text.
-macro_rules! functions {
-    ($(
-        $(#[doc = $doc:literal])*
-        fn $name:ident, $json:ident($($arg:ident: $arg_type:ty),* $(; $($option:ident: $option_type:ty),*)?) = $body:expr;
-    )*) => {
-        $(functions!(@one PythonValueFormat, $name, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
-        $(functions!(@one JsonTextFormat, $json, $(#[doc = $doc])* ($($arg: $arg_type),*) ($($($option: $option_type),*)?) $body);)*
-
-        /// Adds the functions to the Python module.
-        pub(crate) fn register(module: &Bound<'_, PyModule>) -> PyResult<()> {
-            $(
-                module.add_function(wrap_pyfunction!($name, module)?)?;
-                module.add_function(wrap_pyfunction!($json, module)?)?;
-            )*
-            module.add_function(wrap_pyfunction!(decide, module)?)?;
-            module.add_function(wrap_pyfunction!(decide_json, module)?)?;
-            module.add_function(wrap_pyfunction!(call_engine, module)?)
-        }
-    };
-    (@one $form:ident, $name:ident, $(#[doc = $doc:literal])* ($($arg:ident: $arg_type:ty),*) ($($option:ident: $option_type:ty),*) $body:expr) => {
-        $(#[doc = $doc])*
-        #[pyfunction]
-        #[pyo3(signature = ($($arg,)* $($option=None),*))]
-        fn $name(
-            py: Python<'_>,
-            $($arg: &Bound<'_, PyAny>,)*
-            $($option: Option<&Bound<'_, PyAny>>),*
-        ) -> PyResult<Py<PyAny>> {
-            $(let $arg: $arg_type = $form::read(stringify!($arg), $arg)?;)*
-            $(let $option: Option<$option_type> =
-                $option.map(|value| $form::read(stringify!($option), value)).transpose()?;)*
-            let answer: Result<_, Error> = run_interruptible(py, $body)?;
-            $form::write(py, &answer.map_err(|error| to_py_err(&error))?)
-        }
-    };
+/// Checks whether a request is allowed in the cluster's current state (`world`).
+///
+/// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
+#[pyfunction]
+fn admit<'py>(
+    py: Python<'py>,
+    request: &Bound<'_, PyAny>,
+    world: &Bound<'_, PyAny>,
+) -> PyResult<Bound<'py, PyAny>> {
+    let request = read_argument("request", request)?;
+    let world = read_argument("world", world)?;
+    let admitted = py.detach(|| lifecycle_core::admit(&request, &world));
+    let admission = admitted.map_err(|refusal| to_py_err(&refusal_to_error(&refusal)))?;
+    to_python(py, &admission)
 }
 
-functions! {
-    /// Validates a desired state on its own, without the observed state, and returns any errors and warnings.
-    fn validate, validate_json(desired: Desired) = |_| Ok(lifecycle_core::validate(&desired));
-    /// Checks whether a request is allowed in the cluster's current state (`world`).
-    ///
-    /// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
-    fn admit, admit_json(request: Request, world: World) = |_| lifecycle_core::admit(&request, &world).map_err(|refusal| refusal_to_error(&refusal));
-    /// Returns the step-by-step plan for a request, without running it.
-    ///
-    /// If you omit the request, returns the plan for the changes that are already in progress.
-    fn preview, preview_json(world: World; request: Request, options: PreviewOptions) =
-        |is_cancelled| Ok(lifecycle_core::preview_cancellable(&world, request.as_ref(), &options.unwrap_or_default(), is_cancelled));
-    /// Calculates how many IP addresses are needed, and finds overlapping address ranges.
-    fn plan_network, plan_network_json(input: NetworkInput) = |_| Ok(lifecycle_core::plan_network(&input));
-    /// Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool.
-    fn rebuilds, rebuilds_json(before: ClusterDocument, after: ClusterDocument) =
-        |_| Ok(lifecycle_core::spec::rebuilds(&before, &after));
+/// Returns the step-by-step plan for a request, without running it.
+///
+/// If you omit the request, returns the plan for the changes that are already in progress.
+#[pyfunction]
+#[pyo3(signature = (world, request=None, options=None))]
+fn preview<'py>(
+    py: Python<'py>,
+    world: &Bound<'_, PyAny>,
+    request: Option<&Bound<'_, PyAny>>,
+    options: Option<&Bound<'_, PyAny>>,
+) -> PyResult<Bound<'py, PyAny>> {
+    let world = read_argument("world", world)?;
+    let request = request
+        .map(|value| read_argument("request", value))
+        .transpose()?;
+    let options = options
+        .map(|value| read_argument("options", value))
+        .transpose()?
+        .unwrap_or_default();
+    let plan = run_interruptible(py, |is_cancelled| {
+        lifecycle_core::preview_cancellable(&world, request.as_ref(), &options, is_cancelled)
+    })?;
+    to_python(py, &plan)
+}
+
+/// Calculates how many IP addresses are needed, and finds overlapping address ranges.
+#[pyfunction]
+fn plan_network<'py>(py: Python<'py>, input: &Bound<'_, PyAny>) -> PyResult<Bound<'py, PyAny>> {
+    let input = read_argument("input", input)?;
+    to_python(py, &py.detach(|| lifecycle_core::plan_network(&input)))
+}
+
+/// Reports whether changing the document from `before` to `after` replaces nodes, and why, for each pool.
+#[pyfunction]
+fn rebuilds<'py>(
+    py: Python<'py>,
+    before: &Bound<'_, PyAny>,
+    after: &Bound<'_, PyAny>,
+) -> PyResult<Bound<'py, PyAny>> {
+    let before = read_argument("before", before)?;
+    let after = read_argument("after", after)?;
+    to_python(
+        py,
+        &py.detach(|| lifecycle_core::spec::rebuilds(&before, &after)),
+    )
+}
+
+/// Adds the functions to the Python module.
+pub(crate) fn register(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    module.add_function(wrap_pyfunction!(admit, module)?)?;
+    module.add_function(wrap_pyfunction!(call_engine, module)?)?;
+    module.add_function(wrap_pyfunction!(decide, module)?)?;
+    module.add_function(wrap_pyfunction!(plan_network, module)?)?;
+    module.add_function(wrap_pyfunction!(preview, module)?)?;
+    module.add_function(wrap_pyfunction!(rebuilds, module)?)?;
+    module.add_function(wrap_pyfunction!(validate, module)?)
 }

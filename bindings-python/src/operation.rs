@@ -203,7 +203,7 @@ impl Operation {
     /// Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready.
     #[pyo3(signature = (question, failure, ready = true))]
     fn answer(&self, question: u32, failure: Option<String>, ready: bool) {
-        self.answers.give(question, failure.map_or(Ok(ready), Err));
+        self.answers.reply(question, failure.map_or(Ok(ready), Err));
     }
 
     /// Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished.

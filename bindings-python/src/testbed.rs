@@ -194,12 +194,6 @@ impl Testbed {
 
 #[pymethods]
 impl Testbed {
-    fn __dir__<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
-        slf.py()
-            .import("palette_maas._listing")?
-            .call_method1("instance_dir", (slf,))
-    }
-
     /// The URL of the simulated MAAS region.
     #[getter]
     fn maas_url(&self) -> PyResult<String> {
@@ -300,12 +294,6 @@ impl Testbed {
         }
         let fault: Fault = from_python("", fault, Quoting::Never)?;
         self.with_running(|running| running.faults().inject(fault))
-    }
-
-    /// The former name of `inject_fault`.
-    #[pyo3(signature = (**fault))]
-    fn order_fault(&self, py: Python<'_>, fault: Option<&Bound<'_, PyDict>>) -> PyResult<u64> {
-        self.inject_fault(py, fault)
     }
 
     /// Removes all injected faults.

@@ -160,10 +160,8 @@ fn bench_decide(name: &str, shape: &str, target: f64, w: &World) -> bool {
 
 fn bench_preview(name: &str, shape: &str, target: f64, nodes: u32) -> bool {
     let w = worlds::huge_pool(nodes);
-    let options = PreviewOptions {
-        alternatives: false,
-        ..PreviewOptions::default()
-    };
+    let mut options = PreviewOptions::default();
+    options.alternatives = false;
     measure_and_print(name, shape, target, || drop(preview(&w, None, &options)))
 }
 

@@ -1,15 +1,11 @@
-//! JSON entry points of the engine. They return canonical JSON, so the output is identical in every language binding.
-use serde::Serialize;
+//! Reads the engine's input from JSON, with errors that locate the invalid field.
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::model::sanitize_for_display;
 use crate::prelude::*;
 use crate::spec::closest_known_name;
-use crate::{
-    ClusterSpec, Code, Desired, NetworkInput, PcgSpec, PreviewOptions, Refusal, Request, World,
-    canonical_json,
-};
+use crate::{ClusterSpec, Code, PcgSpec, Refusal, World, canonical_json};
 
 /// Field names that are reserved for future features and reported as unsupported.
 const RESERVED_FIELDS: [&str; 14] = [
@@ -32,8 +28,7 @@ const RESERVED_FIELDS: [&str; 14] = [
 /// Deserializes an engine type from JSON, with errors that locate the invalid field.
 ///
 /// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::{Code, Desired, read_json};
+/// use lifecycle_core::{Code, Desired, read_json};
 ///
 /// let text = r#"{"clusters": [{"id": "prod", "requested_ms": 0, "control_plan": null}]}"#;
 /// let refusal = read_json::<Desired>(text).unwrap_err();
@@ -164,79 +159,13 @@ fn unknown_field_refusal(path: &str, message: &str) -> Option<Refusal> {
     Some(Refusal::new(code, message).hint(hint).args(args))
 }
 
-fn to_canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal> {
-    canonical_json(value).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
-}
-
-/// Validates a desired state, as [`validate`](crate::validate()) does, but with JSON text. Takes a [`Desired`] and
-/// returns a list of [`Finding`](crate::Finding).
+/// Runs [`decide`](crate::decide()) on JSON text, for the Node.js binding. A controller calls it at every poll, and only
+/// this crate's copy of the parser is optimised for speed.
 ///
 /// # Errors
 /// Fails like [`read_json`] if the input is invalid.
 #[doc(hidden)]
-pub fn validate_json(desired: &str) -> Result<String, Refusal> {
-    to_canonical_json(&crate::validate(&read_json::<Desired>(desired)?))
-}
-
-/// Checks whether a request is allowed, as [`admit`](crate::admit()) does, but with JSON text. Takes a [`Request`] and a
-/// [`World`], and returns an [`Admission`](crate::Admission).
-///
-/// # Errors
-/// Fails like [`read_json`] if the input is invalid, and like `admit` if the request is rejected.
-#[doc(hidden)]
-pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
-    let request: Request = read_json(request)?;
-    to_canonical_json(&crate::admit(&request, &read_json(world)?)?)
-}
-
-/// Returns the next actions, as [`decide`](crate::decide()) does, but with JSON text. Takes a [`World`] and returns a
-/// [`Decision`](crate::Decision).
-///
-/// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::{Code, decide_json};
-///
-/// let decision = decide_json(r#"{"now_ms": 1770000000000}"#)?;
-/// assert!(decision.starts_with(r#"{"actions":[]"#));
-///
-/// let refusal = decide_json(r#"{"now_ms": 1, "desired": {"partition": 3}}"#).unwrap_err();
-/// assert_eq!(refusal.code, Code::Unsupported);
-/// assert_eq!(refusal.args["field"], "partition");
-/// # Ok::<(), palette_maas::lifecycle::Refusal>(())
-/// ```
-///
-/// # Errors
-/// Fails like [`read_json`] if the input is invalid.
-#[doc(hidden)]
-pub fn decide_json(world: &str) -> Result<String, Refusal> {
-    to_canonical_json(&crate::decide(&read_json::<World>(world)?))
-}
-
-/// Plans a request, as [`preview`](crate::preview()) does, but with JSON text. Takes a [`World`], a [`Request`] and
-/// [`PreviewOptions`], and returns a [`Plan`](crate::Plan).
-///
-/// # Errors
-/// Fails like [`read_json`] if the input is invalid. A rejected request is not an error: it appears in the plan's
-/// `blockers`.
-#[doc(hidden)]
-pub fn preview_json(
-    world: &str,
-    request: Option<&str>,
-    options: Option<&str>,
-) -> Result<String, Refusal> {
-    let request: Option<Request> = request.map(read_json).transpose()?;
-    let options: Option<PreviewOptions> = options.map(read_json).transpose()?;
-    let world = read_json(world)?;
-    let options = options.unwrap_or_default();
-    to_canonical_json(&crate::preview(&world, request.as_ref(), &options))
-}
-
-/// Calculates the IP addresses needed, as [`plan_network`](crate::plan_network) does, but with JSON text. Takes a
-/// [`NetworkInput`] and returns a [`NetworkPlan`](crate::NetworkPlan).
-///
-/// # Errors
-/// Fails like [`read_json`] if the input is invalid.
-#[doc(hidden)]
-pub fn plan_network_json(input: &str) -> Result<String, Refusal> {
-    to_canonical_json(&crate::plan_network(&read_json::<NetworkInput>(input)?))
+pub fn decide_from_text(world: &str) -> Result<String, Refusal> {
+    let decision = crate::decide(&read_json::<World>(world)?);
+    canonical_json(&decision).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
 }

@@ -86,7 +86,7 @@ mod validate;
 
 pub use admit::{CapacityReport, PoolCapacity, admit, check_capacity};
 #[doc(hidden)]
-pub use json::{admit_json, decide_json, plan_network_json, preview_json, validate_json};
+pub use json::decide_from_text;
 pub use json::{read_json, unknown_field};
 pub use model::*;
 pub use network::plan_network;
@@ -104,11 +104,6 @@ pub use scenario::source::WorldSource;
 pub use scenario::world::{WorldBuilder, assume_machines, assume_machines_of_nodes, running_world};
 pub use scenario::{RolloutOptions, Scenario, plan_change, plan_resize, plan_rollout};
 pub use validate::validate;
-
-/// Aliases of the [`planner`] functions, kept for backward compatibility.
-pub mod engine {
-    pub use crate::planner::{decide, decide_by, guard_holds};
-}
 
 #[doc(hidden)]
 pub use enum_names::is_same_name;

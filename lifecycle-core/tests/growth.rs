@@ -66,10 +66,8 @@ fn check_network_plan_growth() {
 
 fn check_preview_growth() {
     let pool = |n: usize| worlds::huge_pool(u32::try_from(n).unwrap());
-    let options = PreviewOptions {
-        alternatives: false,
-        ..PreviewOptions::default()
-    };
+    let mut options = PreviewOptions::default();
+    options.alternatives = false;
     assert_subquadratic("preview", 100, pool, |w| {
         assert!(preview(w, None, &options).feasible);
     });

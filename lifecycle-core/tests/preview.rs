@@ -1,6 +1,7 @@
 //! The figures that the specification promises for whole rollouts.
 #![allow(clippy::unwrap_used)]
 
+#[macro_use]
 mod common;
 
 use common::{T0, add_running_cluster, pool_mut, world_with_spares};
@@ -124,10 +125,10 @@ fn fifty_workers_one_by_one_take_18_hours() {
 #[test]
 fn a_cluster_is_created_rolled_and_deleted() {
     for planner in [Planner::Engine, Planner::ClusterApi] {
-        let options = PreviewOptions {
+        let options = literal!(PreviewOptions {
             planner: Some(planner),
             ..PreviewOptions::default()
-        };
+        });
         let w = world_with_spares(9);
         let spec = ClusterSpec::new("c1")
             .requested_ms(T0)
@@ -377,10 +378,10 @@ fn engine_refusal_is_a_blocker_but_a_risk_for_cluster_api() {
 /// I-X1: asserts that a caller executes exactly the plan's actions at the planned times, and that every guard holds.
 /// The caller polls between steps, and passes the world as reordered JSON.
 fn assert_replay_matches_plan(w: &World, request: &Request) {
-    let options = PreviewOptions {
+    let options = literal!(PreviewOptions {
         planner: Some(Planner::Engine),
         ..PreviewOptions::default()
-    };
+    });
     let plan = preview(w, Some(request), &options);
     assert!(plan.feasible, "{plan}");
     let mut world = w.clone();
@@ -523,10 +524,10 @@ fn plan_exactly_at_the_step_limit_is_feasible() {
     );
     pool_mut(&mut w, "c1", "w").revision = "r2".into();
     let within = |max_steps| {
-        let options = PreviewOptions {
+        let options = literal!(PreviewOptions {
             max_steps,
             ..PreviewOptions::default()
-        };
+        });
         preview(&w, None, &options)
     };
     let steps = u32::try_from(within(1000).steps.len()).unwrap();

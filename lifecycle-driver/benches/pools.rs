@@ -12,7 +12,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use lifecycle_driver::WatchOptions;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use maas_client::{Client, MachineFilter, NodeStatus};
 use sdk_transport::Clock;
 use testbed::Testbed;
@@ -104,7 +104,7 @@ async fn measure(pools: usize) -> u64 {
         .interval(Duration::from_secs(300))
         .timeout(Duration::from_secs(7 * 24 * 3600));
     let driver = PoolDriver::new(client).watch(options);
-    let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
+    let file = PoolsDocument::parse(&text, "pools.yaml").unwrap();
     let mut requests = 0;
     for phase in ["creation", "unchanged document"] {
         let before = count_requests(&testbed);

@@ -78,9 +78,10 @@ impl ManagedWorkers {
 
     /// Returns the worker pools. Their size is zero, because the cluster adds and removes their machines.
     pub(crate) fn to_pool_specs(&self) -> Vec<lifecycle_core::PoolSpec> {
-        let to_spec = |(name, drain_deadline_s): (&String, &u32)| lifecycle_core::PoolSpec {
-            drain_deadline_s: *drain_deadline_s,
-            ..lifecycle_core::PoolSpec::worker(name, 0)
+        let to_spec = |(name, drain_deadline_s): (&String, &u32)| {
+            let mut spec = lifecycle_core::PoolSpec::worker(name, 0);
+            spec.drain_deadline_s = *drain_deadline_s;
+            spec
         };
         self.pools.iter().map(to_spec).collect()
     }

@@ -33,7 +33,7 @@ const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
 const UNKNOWN_MACHINE: &str = "Palette still listed its node; its MAAS status is unknown";
 
 /// The effects of deleting a cluster, a gateway or machine pools.
-#[data(exhaustive)]
+#[data]
 pub struct DeletionPreview {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
@@ -41,6 +41,9 @@ pub struct DeletionPreview {
     pub machines: Vec<String>,
     /// Problems that prevent the deletion.
     pub blockers: Vec<Problem>,
+    /// Problems that do not prevent the deletion, such as checks that were skipped.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
     /// The plan to save and approve. Absent if there are blockers.
     pub agreement: Option<SavedPlan>,
 }
@@ -48,12 +51,9 @@ pub struct DeletionPreview {
 impl DeletionPreview {
     /// Returns the effect of a deletion, with the gate's verdict. A deletion's preview shows no limits.
     pub(crate) fn of(proposal: &Proposal) -> Self {
-        // Programs build a `DeletionPreview` with a struct literal, so it cannot gain a field for warnings.
-        for warning in &proposal.skipped_checks {
-            sdk_transport::warning::warn(&warning.to_string());
-        }
         let verdict = proposal.review(&OperationLimits::default());
-        Self::new(proposal.effect.to_saved_plan(), verdict.blockers)
+        let warnings = proposal.skipped_checks.clone();
+        Self::new(proposal.effect.to_saved_plan(), verdict.blockers, warnings)
     }
 
     /// Like [`Self::of`], for a deletion that releases machines. Its plan says whether MAAS erases their disks.
@@ -81,7 +81,7 @@ impl DeletionPreview {
         proposal
     }
 
-    fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
+    fn new(agreement: SavedPlan, blockers: Vec<Problem>, warnings: Vec<Problem>) -> Self {
         let machines = agreement.lost.iter().chain(&agreement.unfinished);
         let machines = machines.filter(|resource| resource.kind == ResourceKind::Machine);
         let mut machines: Vec<String> = machines.map(|resource| resource.name.clone()).collect();
@@ -91,6 +91,7 @@ impl DeletionPreview {
             machines,
             agreement: blockers.is_empty().then_some(agreement),
             blockers,
+            warnings,
         }
     }
 
@@ -105,7 +106,7 @@ impl DeletionPreview {
     #[must_use]
     pub fn view(&self, shows_all: bool) -> PlanView {
         if let Some(saved) = &self.agreement {
-            return PlanView::of_saved_plan(saved, shows_all);
+            return PlanView::of_saved_plan(saved, shows_all).with_warnings(&self.warnings);
         }
         let mut view = PlanView::new(&self.name, None, shows_all);
         view.kind = "Deletion of";
@@ -116,7 +117,7 @@ impl DeletionPreview {
                 view.names(&self.machines),
             );
         }
-        view.with_problems(&self.blockers, &[], &Default::default())
+        view.with_problems(&self.blockers, &self.warnings, &Default::default())
     }
 }
 
@@ -152,7 +153,7 @@ pub(crate) async fn with_erasure_if_planned(
 }
 
 /// The result of deleting a cluster or a gateway.
-#[data(exhaustive)]
+#[data]
 pub struct DeletedCluster {
     /// The name of the cluster or gateway.
     pub name: String,
@@ -213,55 +214,25 @@ impl fmt::Display for DeletedCluster {
 }
 
 /// A resource that still exists after a deletion.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Deserialize)]
+#[data(Eq)]
 pub struct Leftover {
     /// The remaining resource.
     pub resource: Resource,
     /// The reason why it counts as a leftover.
     pub detail: String,
+    /// The shell command that removes the resource, if its ID is known. First check that nothing uses the resource.
+    pub command: Option<String>,
 }
 
 impl Leftover {
-    /// Returns the shell command that removes the resource, if its ID is known. First check that nothing uses it.
-    #[must_use]
-    pub fn command(&self) -> Option<String> {
-        self.resource
-            .cleanup_command()
-            .map(|command| command.to_string())
-    }
-}
-
-// Programs build a `Leftover` with a struct literal, so only its JSON form can gain a field.
-/// A resource that still exists after a deletion.
-#[data(Eq)]
-struct LeftoverJson {
-    /// The remaining resource.
-    resource: Resource,
-    /// The reason why it counts as a leftover.
-    detail: String,
-    /// The shell command that removes the resource, if its ID is known. First check that nothing uses the resource.
-    command: Option<String>,
-}
-
-impl serde::Serialize for Leftover {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let json = LeftoverJson {
-            resource: self.resource.clone(),
-            detail: self.detail.clone(),
-            command: self.command(),
-        };
-        json.serialize(serializer)
-    }
-}
-
-#[cfg(feature = "schema")]
-impl schemars::JsonSchema for Leftover {
-    fn schema_name() -> std::borrow::Cow<'static, str> {
-        "Leftover".into()
-    }
-
-    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-        LeftoverJson::json_schema(generator)
+    pub(crate) fn new(resource: Resource, detail: String) -> Self {
+        Self {
+            command: resource
+                .cleanup_command()
+                .map(|command| command.to_string()),
+            resource,
+            detail,
+        }
     }
 }
 
@@ -317,9 +288,11 @@ pub(crate) async fn leftover_dns_names(
 
     let names = names.iter().filter(is_leftover);
     names
-        .map(|name| Leftover {
-            resource: Resource::dns_name(&name.fqdn, name.id),
-            detail: "not removed by the Cluster API provider for MAAS".to_owned(),
+        .map(|name| {
+            Leftover::new(
+                Resource::dns_name(&name.fqdn, name.id),
+                "not removed by the Cluster API provider for MAAS".to_owned(),
+            )
         })
         .collect()
 }
@@ -345,9 +318,11 @@ pub(crate) fn find_unreleased_machines(
     let machines = status
         .unreleased_machines()
         .filter(|machine| !is_machine_releasing(machine));
-    let leftovers = machines.map(|machine| Leftover {
-        resource: resource_of(machine),
-        detail: format!("its MAAS status is {}", machine.label),
+    let leftovers = machines.map(|machine| {
+        Leftover::new(
+            resource_of(machine),
+            format!("its MAAS status is {}", machine.label),
+        )
     });
     leftovers.collect()
 }
@@ -360,9 +335,11 @@ pub(crate) fn find_abandoned_machines(abandoned: &Status, last: &Status) -> Vec<
             && !listed.any(|machine| node.runs_on(&machine.system_id, &machine.hostname))
     };
     let nodes = abandoned.nodes.iter().filter(is_still_unknown);
-    let leftovers = nodes.map(|node| Leftover {
-        resource: Resource::machine(&node.name, node.system_id.clone()),
-        detail: UNKNOWN_MACHINE.to_owned(),
+    let leftovers = nodes.map(|node| {
+        Leftover::new(
+            Resource::machine(&node.name, node.system_id.clone()),
+            UNKNOWN_MACHINE.to_owned(),
+        )
     });
     leftovers.collect()
 }

@@ -31,7 +31,6 @@ mod driver_methods;
 mod enum_names;
 #[doc(hidden)]
 pub mod ffi;
-mod former_names;
 mod gate;
 mod guarded_requests;
 mod holders;
@@ -39,6 +38,7 @@ mod inventory;
 mod kubernetes;
 mod maas_access;
 pub mod manifests;
+mod optional_argument;
 mod palette;
 mod plan;
 pub mod pools;
@@ -62,18 +62,15 @@ pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
 pub use any::offline_preview::OfflinePreview;
 pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
-pub use document::{
-    ClusterFile, ClusterFile as ClusterDocument, DocumentRef, GatewayFile as GatewayDocument,
-};
+pub use document::{ClusterDocument, DocumentRef, GatewayDocument};
 pub use gate::protections::IN_MAINTENANCE;
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::guests::VM_HOST_IN_USE;
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use maas_access::{MAAS_NEEDED, is_maas_configured};
 pub use palette::{
-    AppliedProfile, ClusterOrGateway, CreatedCluster, DeletedProfile, Driver, ProfileAction,
-    ProfileChange, ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector,
-    UpdateOptions, UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
+    AppliedProfile, ClusterOrGateway, DeletedProfile, Driver, ProfileAction, ProfileChange,
+    ProfileDocument, ProfilePreview, ProfileSelector, gateway, select_pool_to_scale,
 };
 #[doc(hidden)]
 pub use palette::{is_update_unfinished, list_feasible_zones};
@@ -83,7 +80,6 @@ pub use plan::endpoints::Endpoints;
 pub use plan::line::{Line, LineKind};
 pub use plan::loss_limit::TOO_MANY_LOST;
 pub use plan::operation_plan::{AffectedResource, PLAN_CHANGED, Purpose};
-pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
@@ -92,7 +88,7 @@ pub use plan::render::PlanView;
 pub use plan::saved_plan::SavedPlan;
 #[doc(hidden)]
 pub use plan::steps::timed_steps;
-pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
+pub use pools::{PoolDriver, PoolsDocument};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem, refusal_to_error};
 #[doc(hidden)]
@@ -117,23 +113,3 @@ pub use status::{
 };
 #[doc(hidden)]
 pub use warning_codes::{MAAS_UNCHECKED, WARNING_CODES};
-
-// Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
-#[doc(hidden)]
-pub type Lost = AffectedResource;
-#[doc(hidden)]
-pub type Place = Endpoints;
-#[doc(hidden)]
-pub type ConditionSeen = ObservedCondition;
-#[doc(hidden)]
-pub type MachineSeen = ObservedMachine;
-#[doc(hidden)]
-pub type NodeSeen = ObservedNode;
-#[doc(hidden)]
-pub type Agreement = SavedPlan;
-#[doc(hidden)]
-pub type Look = Status;
-
-// Former names, which existing code may still use.
-#[doc(hidden)]
-pub use {DocumentRef as Written, Remainder as Left, ffi as plain};

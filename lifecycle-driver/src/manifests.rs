@@ -19,7 +19,7 @@ use crate::document::{ForeignFile, ReferencedFiles, read_trees};
 use crate::problem::{Problem, locate_findings, problems_to_input_error};
 
 /// The Cluster API manifests of a cluster.
-#[data(exhaustive)]
+#[data]
 pub struct Manifests {
     /// The YAML text for `kubectl apply -f`, Argo or Flux.
     pub yaml: String,

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 const SHORTAGE_HINT: &str = "add a matching machine, or lower the requirements of the pool";
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Problem {
     /// The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`.
     pub code: String,
@@ -48,7 +48,7 @@ pub struct Problem {
 }
 
 /// A fact that supports the message of a [`Problem`]. It is printed as the line `label: value`.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Evidence {
     /// What the value is, such as `requires`. The wording can change between releases.
     pub label: String,
@@ -491,16 +491,15 @@ mod tests {
 
     #[test]
     fn shortage_is_reported_with_requirements_exclusions_and_the_field_to_change() {
-        let finding =
+        let mut finding =
             Finding::new(Code::Capacity, "/workers/1/size", "too few").hint(SHORTAGE_HINT);
         let excluded = BTreeMap::from([(Constraint::ResourcePool, 14), (Constraint::Memory, 6)]);
         let args = json!({
             "cpu": 1, "mem_mib": 8192, "disk_gb": 0, "resource_pool": "default", "zones": ["a", "b"], "tags": [],
             "arch": null, "available": 2, "fitting": 3, "excluded_by": excluded,
         });
-        let args = serde_json::from_value(args).unwrap();
-        let mut problem =
-            Problem::from(Finding { args, ..finding }).with_position(&Positions::default());
+        finding.args = serde_json::from_value(args).unwrap();
+        let mut problem = Problem::from(finding).with_position(&Positions::default());
         problem.position = Some(Position {
             line: 56,
             column: 9,

@@ -15,7 +15,7 @@ pub(crate) const UNPUBLISHED_CHANGES: &str = "W_UNPUBLISHED_CHANGES";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 11] = [
+pub const WARNING_CODES: &[&str] = &[
     ALREADY_REPLACED,
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,

@@ -31,7 +31,7 @@
 //! ```no_run
 //! # mod palette_maas { pub use maas_client as maas; }
 //! # async fn example() -> Result<(), maas_client::Error> {
-//! use palette_maas::maas::{Client, CreateVlanOptions, MachineFilter, PowerOffOptions};
+//! use palette_maas::maas::{Client, CreateVlan, MachineFilter, PowerOffOptions};
 //!
 //! let maas = Client::from_env()?;
 //! for machine in maas.machines().list(&MachineFilter::new()).await? {
@@ -42,7 +42,7 @@
 //! println!("{} interfaces", machine.interfaces().await?.len());
 //! println!("{:?}", machine.interfaces().get("eth0").await?.mac_address);
 //! let fabrics = maas.fabrics().list().await?;
-//! maas.fabric(fabrics[0].id).vlans().create(220, &CreateVlanOptions::new()).await?;
+//! maas.fabric(fabrics[0].id).vlans().create(220, &CreateVlan::new()).await?;
 //! # Ok(())
 //! # }
 //! ```
@@ -70,8 +70,7 @@
 //! # Behaviour common to all calls
 //!
 //! * **Options** are plain structs with setters, and can also be deserialized from JSON. In an update, a [`Patch`]
-//!   field keeps, sets or clears a value. Each create or update type has an alias that ends in `Options`, such as
-//!   `CreateVlanOptions` for [`CreateVlan`].
+//!   field keeps, sets or clears a value.
 //! * **Models** are parsed leniently. Unknown fields are kept in `extra`, `null` becomes an empty value, and an unknown
 //!   status becomes `Other`. A list element that cannot be parsed does not fail the whole [`List`].
 //! * **Errors** have a stable [`code`](Error::code), the message from MAAS, the rejected fields and a hint. If the
@@ -95,11 +94,9 @@ mod constraint;
 mod failure;
 mod feed;
 mod form;
-mod former_names;
 mod ignored_options;
 mod image_versions;
 mod missing_nodes;
-mod option_names;
 #[doc(hidden)]
 pub mod properties;
 mod request;
@@ -180,8 +177,6 @@ pub use machine::hidden_disks::{
 };
 #[doc(hidden)]
 pub use node_names::find_machines;
-#[doc(no_inline)]
-pub use option_names::*;
 
 /// An alias for `NodeStatus` that matches the name used in Python and JavaScript.
 pub use self::NodeStatus as MachineStatus;

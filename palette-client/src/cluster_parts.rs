@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use sdk_transport::{
-    Error, ErrorKind, List, WaitOptions,
+    Error, ErrorKind, List,
     definition::{calls, options},
     warning::warn,
 };
 
 use crate::{
-    CloudConfigHandle, Cluster, ClusterHandle, ClusterOverview, Machine, MachineFilter,
-    NodePoolOptions, labels_from_tags,
+    CloudConfigHandle, Cluster, ClusterHandle, Machine, MachineFilter, NodePoolOptions,
+    labels_from_tags,
 };
 
 /// The description, tags or labels to set on a cluster.
@@ -136,26 +136,6 @@ impl ClusterHandle {
             ));
         }
         Ok(())
-    }
-
-    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`]. This
-    /// does not wait for new or replaced nodes; use [`ClusterHandle::wait_nodes`] for those.
-    ///
-    /// # Errors
-    /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
-    #[doc(hidden)]
-    pub async fn wait_running(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
-        self.wait_running_and_healthy(options).await
-    }
-
-    /// Waits until the cluster is running and healthy. An alias for [`ClusterHandle::wait_running_and_healthy`]. This
-    /// does not wait for new or replaced nodes; use [`ClusterHandle::wait_nodes`] for those.
-    ///
-    /// # Errors
-    /// The same errors as [`ClusterHandle::wait_running_and_healthy`].
-    #[doc(hidden)]
-    pub async fn wait_ready(&self, options: &WaitOptions) -> Result<ClusterOverview, Error> {
-        self.wait_running_and_healthy(options).await
     }
 }
 

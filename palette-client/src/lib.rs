@@ -67,8 +67,7 @@
 //! * **Models** hold responses and are parsed leniently. Unknown fields are kept in `extra`, unknown enum values become
 //!   `Other`, `null` becomes an empty value, and an unset timestamp is `None`.
 //! * **Inputs** (`…Options`, `…Filter`, `…Policy`) use this library's field names and are translated to the API's. Use
-//!   `extra` for fields that the library does not have. Each create or update type has an alias that ends in `Options`,
-//!   such as `UpdateUserOptions` for [`UpdateUser`].
+//!   `extra` for fields that the library does not have.
 //! * **Scope** is fixed for each client. Use [`Client::project`] or [`Client::tenant`] to get a client with another
 //!   scope.
 //! * **Rate limits** are respected: the client throttles requests to stay under Palette's published limits.
@@ -129,7 +128,6 @@ mod node_pool_update;
 mod node_wait;
 mod notification;
 mod oci_registry;
-mod option_names;
 mod organization;
 mod pack;
 mod pack_lookup;
@@ -319,8 +317,6 @@ pub use oci_registry::{
     BasicOciRegistrySpec, OciContent, OciRegistries, OciRegistry, OciRegistryStatus,
     OciRegistrySummarySpec,
 };
-#[doc(no_inline)]
-pub use option_names::*;
 pub use organization::{LogInMethods, Organization, SsoProvider};
 pub use pack::{
     MASK, ManifestOptions, Pack, PackDependency, PackFamily, PackFamilySpec, PackField, PackFilter,

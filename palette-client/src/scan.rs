@@ -264,16 +264,6 @@ impl ClusterHandle {
     )]
     pub async fn sbom(&self, #[of(SyftReport)] report: &str, image: &str) -> Result<Bytes, Error>;
 
-    /// The former name of `sbom`.
-    #[doc(hidden)]
-    pub async fn software_bill(
-        &self,
-        #[of(SyftReport)] report: &str,
-        image: &str,
-    ) -> Result<Bytes, Error> {
-        self.sbom(report, image).await
-    }
-
     /// Deletes a scan report.
     ///
     /// Calls `DELETE /v1/spectroclusters/{uid}/features/complianceScan/logs/{logUid}`.

@@ -18,43 +18,21 @@
 //! # Ok(())
 //! # }
 //! ```
-//!
-//! The `lifecycle-driver` crate documents the building blocks of the CLI, some of which this module also exports.
 
 #[doc(inline)]
 pub use lifecycle_driver::{
     APPROVAL_NEEDED, AffectedResource, AppliedCluster, AppliedProfile, ApplyOptions, Change, Check,
     CheckName, CheckOutcome, ClusterApiDriver, ClusterDocument, ClusterOrGateway, ClusterPreview,
-    Created, DeletedCluster, DeletedProfile, DeletionPreview, DocumentCheck, DocumentOutcome,
-    DocumentPreview, DocumentSet, Driver, Endpoints, Event, EventKind, Evidence, GatewayDocument,
-    HeldMachine, HolderKind, IN_MAINTENANCE, Leftover, MAAS_NEEDED, MachineHolders,
-    ManagementCluster, NOT_STARTED, OTHER_REGION, ObservedCondition, ObservedMachine, ObservedNode,
-    Operation, OperationUpdate, PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange,
-    ProfileDocument, ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions,
-    Remainder, RemainingWork, RepairStatus, ReplaceOptions, ReplacedNodes, Resource, ResourceKind,
-    SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status, TOO_MANY_LOST,
-    Unfinished, UnreadyPack, VM_HOST_IN_USE, WatchOptions, WorkKind, WorkState,
+    Created, DeletedCluster, DeletedProfile, DeletionPreview, Difference, DocumentCheck,
+    DocumentOutcome, DocumentPreview, DocumentRef, DocumentSet, Driver, Endpoints, Event,
+    EventKind, Evidence, Figure, GatewayDocument, HeldMachine, Holder, HolderKind, IN_MAINTENANCE,
+    Leftover, MAAS_NEEDED, MachineHolders, ManagementCluster, NOT_STARTED, OTHER_REGION,
+    ObservedCondition, ObservedMachine, ObservedNode, OfflinePreview, Operation, OperationUpdate,
+    PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange, ProfileDocument,
+    ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions, Remainder,
+    RemainingWork, RepairStatus, ReplaceOptions, ReplacedNodes, Resource, ResourceKind, SavedPlan,
+    SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status, TOO_MANY_LOST, Unfinished,
+    UnreadyPack, VM_HOST_IN_USE, WatchOptions, WorkKind, WorkState,
     any::{AnyDocument, DocumentKind},
     document, gateway, progress,
-};
-
-// Released building blocks, which the reference omits.
-#[cfg_attr(not(api_record), doc(hidden))]
-pub use lifecycle_driver::{
-    ClusterFile, Comparison, CreatedCluster, Difference, DocumentRef, EDITS, Edit, Figure, Figures,
-    Holder, OfflinePreview, PoolDriver, PoolsDocument, PoolsFile, ProfileFile, UpdateOptions,
-    UpdatePreview, UpdatedCluster, any, machine_holders, manifests, refusal_to_error, stored_file,
-};
-
-// The module of `lifecycle_driver` would export every name that it gains.
-#[cfg_attr(not(api_record), doc(hidden))]
-pub use crate::pools;
-
-// Former names and other items that their own crate hides.
-#[doc(hidden)]
-pub use lifecycle_driver::{
-    Agreement, ConditionSeen, Left, Line, LineKind, Look, Lost, MAAS_UNCHECKED, MachineSeen,
-    NodeEventState, NodeSeen, Place, PlanView, WARNING_CODES, Written, doctor, ffi,
-    is_maas_configured, list_feasible_zones, plain, select_pool_to_scale, simulated_host, stepwise,
-    timed_steps,
 };

@@ -65,8 +65,7 @@
     allow(rustdoc::broken_intra_doc_links)
 )]
 
-// These modules list their exports, and document a selection. The compatibility records are made from rustdoc's output
-// with `--cfg api_record`, so that they include the undocumented building blocks.
+// These modules list their exports, because their crates also have items that only the CLI and the bindings need.
 #[cfg(feature = "driver-api")]
 pub mod driver;
 #[cfg(feature = "lifecycle")]

@@ -247,7 +247,6 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
     "set",
     "cluster_api/worker_machines.rs",
     "ffi",
-    "former_names.rs",
     "lib.rs",
     "manifests.rs",
     "palette/driver.rs",

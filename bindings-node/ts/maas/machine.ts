@@ -470,15 +470,11 @@ export interface DeployAny {
   after_failure?: AfterFailure | undefined;
   /** Maximum number of concurrent deployments. Default: the requested count. */
   concurrency?: number | undefined;
-  /** @hidden The former name of `concurrency`. */
-  at_once?: number | undefined;
   /**
    * Maximum time to wait for matching machines to become Ready, in milliseconds. 0 means do not wait. Default: the
    * call's `timeoutMs` if set, otherwise 0.
    */
   free_timeout_ms?: number | undefined;
-  /** @deprecated This value is in seconds. Use `free_timeout_ms`, which is in milliseconds. */
-  free_timeout?: number | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -924,12 +920,9 @@ export interface Machine {
 }
 
 /** A machine, a device or a controller. */
-export interface AnyNode extends Machine {
-  /**
-   * The {@link ResourcePool}, or `null` for a device or controller that is in none. Read it as `node.pool?.name`.
-   * The type is `any`, so that a node remains assignable to `Machine`.
-   */
-  pool: any; // eslint-disable-line @typescript-eslint/no-explicit-any
+export interface AnyNode extends Omit<Machine, 'pool'> {
+  /** The resource pool, or `null` for a device or controller that is in none. */
+  pool: Machine['pool'] | null;
 }
 
 /** A change to a machine, as reported by a watch. */

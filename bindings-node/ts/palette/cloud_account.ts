@@ -61,7 +61,7 @@ export interface CloudAccountOptions {
   /** The labels of the cloud account. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
   /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
-  credentials: MaasCredentials;
+  credentials?: MaasCredentials | undefined;
   /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
   endpoint?: string | undefined;
   /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
@@ -176,10 +176,7 @@ export class CloudAccountHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
-  async update(
-    options: AnyCase<Omit<CloudAccountOptions, 'credentials'> & Partial<CloudAccountOptions>> & CallOptions,
-    call?: CallOptions,
-  ): Promise<void> {
+  async update(options: AnyCase<CloudAccountOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('CloudAccountHandle.update', {}, options, call);
   }
 
@@ -317,10 +314,7 @@ export class CloudAccounts extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is in use.
    */
-  async create(
-    options: AnyCase<Omit<CloudAccountOptions, 'credentials'> & Partial<CloudAccountOptions>> & CallOptions,
-    call?: CallOptions,
-  ): Promise<string> {
+  async create(options: AnyCase<CloudAccountOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('CloudAccounts.create', {}, options, call);
   }
 

@@ -931,24 +931,6 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * @hidden
-   *
-   * @deprecated Use `waitRunningAndHealthy()`.
-   */
-  async waitRunning(wait?: WaitOptions): Promise<ClusterOverview> {
-    return this._wait('ClusterHandle.wait_running', {}, {}, wait);
-  }
-
-  /**
-   * @hidden
-   *
-   * @deprecated Use `waitRunningAndHealthy()`.
-   */
-  async waitReady(wait?: WaitOptions): Promise<ClusterOverview> {
-    return this._wait('ClusterHandle.wait_ready', {}, {}, wait);
-  }
-
-  /**
    * Lists the profiles attached to the cluster, with their pack values.
    *
    * Calls `GET /v1/spectroclusters/{uid}/profiles`.
@@ -1232,15 +1214,6 @@ export class ClusterHandle extends Calls {
    */
   async sbom(report: string | Pick<SyftReport, 'metadata'>, image: string, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('ClusterHandle.sbom', { report, image }, {}, call);
-  }
-
-  /**
-   * @hidden
-   *
-   * @deprecated Use `sbom()`.
-   */
-  async softwareBill(report: string | Pick<SyftReport, 'metadata'>, image: string, call?: CallOptions): Promise<Uint8Array> {
-    return this._bytes('ClusterHandle.software_bill', { report, image }, {}, call);
   }
 
   /**

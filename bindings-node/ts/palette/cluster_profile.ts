@@ -264,7 +264,7 @@ export interface CopyProfileOptions {
   /** The UID of the project to clone the profile into. Default: the client's project. */
   project_uid?: string | Pick<Project, 'metadata'> | ProjectRoles | ProjectWorkspaceRoles | undefined;
   /** The scope that owns the new profile. Default: project. */
-  scope: Scope;
+  scope?: Scope | undefined;
   /** The version of the new profile. Default: the version of the original. */
   version?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -527,10 +527,7 @@ export class ClusterProfileHandle extends Calls {
    *
    * Calls `POST /v1/clusterprofiles/{uid}/clone`.
    */
-  async copy(
-    options: AnyCase<Omit<CopyProfileOptions, 'scope'> & Partial<CopyProfileOptions>> & CallOptions,
-    call?: CallOptions,
-  ): Promise<string> {
+  async copy(options: AnyCase<CopyProfileOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfileHandle.copy', {}, options, call);
   }
 

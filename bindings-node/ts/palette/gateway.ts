@@ -47,7 +47,7 @@ export interface Gateway {
 /** Settings for creating a gateway's own cloud account. Mirrors `v1OverlordMaasAccountCreate`. */
 export interface GatewayAccountOptions {
   /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
-  credentials: MaasCredentials;
+  credentials?: MaasCredentials | undefined;
   /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
   endpoint?: string | undefined;
   /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
@@ -178,7 +178,7 @@ export interface SelfHostedGatewayOptions {
 /** The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`. */
 export interface UpdateGatewayAccount {
   /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
-  credentials: MaasCredentials;
+  credentials?: MaasCredentials | undefined;
   /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
   endpoint?: string | undefined;
   /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
@@ -240,10 +240,7 @@ export class GatewayHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
-  async createAccount(
-    options: AnyCase<Omit<GatewayAccountOptions, 'credentials'> & Partial<GatewayAccountOptions>> & CallOptions,
-    call?: CallOptions,
-  ): Promise<string> {
+  async createAccount(options: AnyCase<GatewayAccountOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('GatewayHandle.create_account', {}, options, call);
   }
 
@@ -256,10 +253,7 @@ export class GatewayHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
-  async updateAccount(
-    options?: AnyCase<Omit<UpdateGatewayAccount, 'credentials'> & Partial<UpdateGatewayAccount>> & CallOptions,
-    call?: CallOptions,
-  ): Promise<void> {
+  async updateAccount(options?: AnyCase<UpdateGatewayAccount> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.update_account', {}, options, call);
   }
 

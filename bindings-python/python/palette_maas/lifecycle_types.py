@@ -439,7 +439,7 @@ class AppliedCluster(Data):
     uid: str
     """The cluster's UID."""
     warnings: list[Problem] = default([])
-    """Warnings from planning. See `warnings`."""
+    """Risks, document fields that had no effect, and changes that other clients made during the operation."""
 
 
 class AppliedPools(Data):
@@ -939,17 +939,6 @@ class ClusterSpec(TypedDict):
     """The cluster's worker pools."""
 
 
-class Comparison(Data):
-    """The planned and observed figures of an operation."""
-
-    differences: list[Difference]
-    """The figures that differ."""
-    observed: Figures
-    """The observed figures."""
-    planned: Figures
-    """The planned figures, with median durations."""
-
-
 class Condition(Data):
     """A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines."""
 
@@ -1026,21 +1015,6 @@ class ControlPlaneDocument(Data):
     """Kubernetes taints to set on the pool's nodes. Default: none."""
 
 
-class CreatedCluster(Data):
-    """The result of creating a cluster."""
-
-    created: Created
-    """The resources that the operation created."""
-    duration_s: int
-    """Seconds until the cluster was running and healthy, on the driver's clock."""
-    look: DriverStatus
-    """The last observed status of the cluster."""
-    name: str
-    """The cluster name."""
-    uid: str
-    """The cluster's UID in Palette."""
-
-
 class Decision(Data):
     """The result of `decide`: the actions to execute now, the current status, and the reasons for both.
 
@@ -1107,6 +1081,8 @@ class DeletionPreview(Data):
     """The hostnames of the machines that will be released."""
     name: str
     """The name of the cluster, gateway or machine pools."""
+    warnings: list[Problem] = default([])
+    """Problems that do not prevent the deletion, such as checks that were skipped."""
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
@@ -1723,19 +1699,6 @@ class Features(Data):
     """OS patching of the nodes. Default: disabled."""
     scan_policy: ScanPolicy | None = None
     """Scheduled compliance and security scans. Default: disabled."""
-
-
-class Figures(Data):
-    """The measurable figures of an operation, either planned or observed."""
-
-    duration_s: int
-    """The duration in seconds."""
-    min_available: dict[str, int]
-    """The minimum number of available nodes, by `"cluster/pool"`."""
-    new_nodes: dict[str, int]
-    """The number of new nodes, by `"cluster/pool"`."""
-    peak_machines: dict[str, int]
-    """The maximum number of machines allocated at once, by `"cluster/pool"`."""
 
 
 class Finding(Data):
@@ -4157,44 +4120,6 @@ class UnreadyPack(Data):
     """The name of the profile that contains the pack."""
 
 
-class UpdatePreview(Data):
-    """The changes and the plan for a cluster update."""
-
-    changes: list[ClusterChange]
-    """The differences between the cluster and the document."""
-    needs_approval: bool = False
-    """Whether Palette will ask for approval before it replaces nodes. See
-    `approve_repave`.
-    """
-    plan: Plan
-    """The steps that Palette is expected to take."""
-    warnings: list[Problem] = default([])
-    """Risks, and document fields that have no effect on a running cluster or cannot be compared."""
-
-    def to_markdown(self) -> str:
-        """Formats the plan as Markdown, for a comment on a pull request. Long lists are shortened to fit one."""
-        return str(json.loads(_native.call_engine("to_markdown", {"kind": self._of, "preview": self})))
-
-
-class UpdatedCluster(Data):
-    """The result of updating a cluster."""
-
-    changes: list[ClusterChange]
-    """The changes that were made. Empty if the cluster was up to date."""
-    comparison: Comparison
-    """A comparison of the plan with the actual run."""
-    look: DriverStatus
-    """The last observed status of the cluster."""
-    name: str
-    """The cluster name."""
-    plan: Plan
-    """The plan from before the update."""
-    uid: str
-    """The cluster's UID in Palette."""
-    warnings: list[Problem] = default([])
-    """The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it."""
-
-
 class VariableDefinition(Data):
     """A variable of a cluster profile."""
 
@@ -4496,17 +4421,6 @@ WorkKind = Literal['replace_node', 'release_machine', 'run_hook', 'install_pack'
 """The kind of a `RemainingWork` item."""
 WorkState = Literal['open', 'unknown']
 """The state of a `RemainingWork` item. Work that is finished has no item."""
-
-# Former names.
-Agreement = SavedPlan
-ConditionSeen = ObservedCondition
-Look = DriverStatus
-Lost = AffectedResource
-MachineSeen = ObservedMachine
-NodeSeen = ObservedNode
-Place = Endpoints
-RepairedServers = RepairedMachines
-SilentServer = UnhealthyMachine
 
 resolve(globals())
 __dir__ = _module_dir(__name__)

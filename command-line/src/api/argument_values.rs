@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Span, SpanRelativeTo};
 use lifecycle_core::spec::SecretSource;
 use lifecycle_driver::document::{decode, read_tree};
 use lifecycle_driver::gateway::read_secret;
-use sdk_transport::definition::{Field, Give, Type};
+use sdk_transport::definition::{Field, ToArg, Type};
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use sdk_transport::redact::MASK;
 use sdk_transport::{Error, input};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use clap::{Arg, ArgAction, Args, Command, ValueHint};
-use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type, is_former_name};
+use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type};
 
 use super::help_summary::{
     first_paragraph, first_sentence, summarize_api_call, summarize_resource,
@@ -144,7 +144,6 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     }
     let mut command = Command::new(known.call.function.replace('_', "-"))
         .about(summary)
-        .hide(known.call.superseded_by().is_some())
         .after_help(help_examples::for_call(client, resource, known));
     if !description.is_empty() {
         command = command
@@ -369,9 +368,6 @@ fn build_clap_arg_from_api_field(field: &'static Field, is_positional: bool) -> 
         (Type::Wait, _) => "timeout".to_owned(),
         (_, name) => name.replace('_', "-"),
     };
-    if is_former_name(field.name) {
-        argument = argument.hide(true);
-    }
     if dashed != field.name {
         argument = argument.alias(field.name);
     }

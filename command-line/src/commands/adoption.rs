@@ -103,7 +103,7 @@ pub(crate) async fn adopt(
         .into_options()
         .allow_replacement(arguments.allow_replacement);
     options.pool = arguments.pool;
-    options.machines = arguments.machines;
+    options.machines = Some(arguments.machines).filter(|names| !names.is_empty());
     let driver = adoption_driver(&*invocation.resolve_api_config()?)?;
     if arguments.dry_run {
         let preview = driver.preview_adopt(&document, &options).await?;

@@ -20,7 +20,7 @@ pub(crate) async fn run(
     backend.reject_conflicting_flags()?;
 
     let servers = invocation.resolve_api_config()?;
-    let uses_palette = servers.has_palette_url() || backend.through == Some(BackendKind::Palette);
+    let uses_palette = servers.has_palette_url() || backend.kind == Some(BackendKind::Palette);
     let palette = uses_palette.then(|| servers.palette_driver()).transpose()?;
     let uses_cluster_api = backend.select_backend(None) == ManagedBy::ClusterApi;
     let cluster_api = match uses_cluster_api

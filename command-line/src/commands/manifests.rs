@@ -1,8 +1,8 @@
 //! `palette-maas manifests`: converts a cluster document to Cluster API manifests, and back.
 
-use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_driver::ClusterFile;
+use lifecycle_driver::ClusterDocument;
 use lifecycle_driver::manifests::{Manifests, Options, check, document_of, objects_of};
 use lifecycle_driver::{Driver, ManagementCluster};
 use sdk_transport::Error;
@@ -31,7 +31,7 @@ pub(crate) async fn run(
         })?,
         None => {
             let driver = invocation.resolve_api_config()?.palette_driver()?;
-            ClusterFile {
+            ClusterDocument {
                 document: driver.describe_for_cluster_api(&name).await?,
                 positions: Positions::default(),
                 warnings: Vec::new(),
@@ -75,7 +75,7 @@ pub(crate) async fn run(
 }
 
 /// Returns one error for all fields that Cluster API needs and that Palette would take from the cluster profile.
-fn missing_cluster_api_fields_error(cluster: &ClusterDocument, file: &str) -> Option<Error> {
+fn missing_cluster_api_fields_error(cluster: &spec::ClusterDocument, file: &str) -> Option<Error> {
     let has_image = cluster
         .image
         .as_ref()

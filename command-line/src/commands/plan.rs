@@ -49,7 +49,7 @@ pub(crate) struct PlanArguments {
     #[arg(long, conflicts_with = "from")]
     pub(crate) ignore_windows: bool,
     /// Compare with the documents in PATH instead of with the servers; needs no credentials
-    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "through", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "backend", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
     from: Option<PathBuf>,
     /// Number of free machines to assume with --from [default: as many as the change needs]
     #[arg(

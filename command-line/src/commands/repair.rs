@@ -7,7 +7,7 @@ use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{
-    InterruptedWork, PoolDriver, RepairOptions, Servers, restore_after_failed_plan,
+    InterruptedWork, PoolDriver, RepairOptions, ServiceTargets, restore_after_failed_plan,
 };
 use sdk_transport::{Error, ErrorKind};
 
@@ -70,7 +70,7 @@ pub(crate) struct RepairArguments {
 async fn find_pools_that_own_hostname(
     invocation: &Invocation,
     hostname: &str,
-) -> Result<Option<Servers>, Error> {
+) -> Result<Option<ServiceTargets>, Error> {
     // A user who only has access to a cluster has no MAAS API key.
     let Ok(maas) = invocation
         .resolve_api_config()

@@ -6,7 +6,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args};
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{
-    InterruptedWork, Servers, ServiceOptions, restore_after_failed_plan,
+    InterruptedWork, ServiceOptions, ServiceTargets, restore_after_failed_plan,
 };
 use lifecycle_driver::{PLAN_CHANGED, PlanView};
 use sdk_transport::Error;
@@ -113,7 +113,10 @@ pub(crate) fn parse_timeout(text: &str) -> Result<std::time::Duration, String> {
 }
 
 /// Adds the `--shut-down` hook, if it was given.
-pub(crate) fn with_shutdown_hook(servers: Servers, command: Option<&String>) -> Servers {
+pub(crate) fn with_shutdown_hook(
+    servers: ServiceTargets,
+    command: Option<&String>,
+) -> ServiceTargets {
     match command.cloned() {
         Some(command) => servers.shut_down(move |machine| run_shell_hook(command.clone(), machine)),
         None => servers,
@@ -127,8 +130,8 @@ impl ServiceArguments {
             let values: &mut BTreeMap<_, _> = options.parameters.entry(script.clone()).or_default();
             values.insert(name.clone(), value.clone());
         }
-        options.pools.clone_from(&self.pool);
-        options.machines.clone_from(&self.machine);
+        options.pools = (!self.pool.is_empty()).then(|| self.pool.clone());
+        options.machines = (!self.machine.is_empty()).then(|| self.machine.clone());
         options.max_parallel = Some(self.max_parallel);
         options.between_s = self.between;
         options.older_than_s = self.older_than;
@@ -188,7 +191,7 @@ pub(crate) async fn run(
         .run_with_matching_driver(backend, (&name, document), preview)
         .await
         .map_err(|error| match error.kind() {
-            ErrorKind::NotFound if document.is_none() && options.machines.is_empty() => {
+            ErrorKind::NotFound if document.is_none() && options.machines.is_none() => {
                 error.with_hint(format!(
                     "pass a document or the name of a cluster; if {name} is a machine, pass its document and `--machine {name}`"
                 ))
@@ -229,7 +232,7 @@ pub(crate) async fn run(
         for saved in &plans {
             log_plan(&on_targets(PlanView::of_saved_plan(saved, shows_all)));
         }
-        let servers = plans.iter().fold(servers, Servers::plan);
+        let servers = plans.iter().fold(servers, ServiceTargets::plan);
         let serviced = run_with_progress(invocation, servers.service(&options)).await?;
         return invocation.output.print_value(&serviced.name, &serviced);
     }
@@ -250,7 +253,7 @@ pub(crate) async fn run(
         }
 
         let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
-        let agreed = match &preview.agreement {
+        let limited = match &preview.agreement {
             Some(plan) if needs_confirmation => servers.clone().plan(plan),
             _ => servers.clone(),
         };
@@ -264,7 +267,7 @@ pub(crate) async fn run(
             prompt_for_plan_approval(&prompt, attempt).await?;
         }
 
-        match run_with_progress(invocation, agreed.service(&options)).await {
+        match run_with_progress(invocation, limited.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
                 log_lines!("{}\n\nUpdated plan:", error.report());
                 preview = servers.preview_service(&options).await?;

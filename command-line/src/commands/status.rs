@@ -141,7 +141,7 @@ async fn list_clusters(
     }
 
     let servers = invocation.resolve_api_config()?;
-    if !servers.has_palette_url() && backend.through.is_none() {
+    if !servers.has_palette_url() && backend.kind.is_none() {
         return pools::run(invocation, PoolsCommand::List { watch }).await;
     }
 
@@ -192,7 +192,7 @@ async fn list_clusters(
     let allows_pool_rows =
         is_for_people && !output.output_args.no_headers && output.output_args.sort_by.is_none();
     let mut pools = Vec::new();
-    if allows_pool_rows && backend.through.is_none() && servers.has_maas_url() {
+    if allows_pool_rows && backend.kind.is_none() && servers.has_maas_url() {
         match async { pools::read_pool_rows(&PoolDriver::new(servers.maas_client()?)).await }.await
         {
             Ok(rows) => pools = rows,

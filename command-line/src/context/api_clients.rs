@@ -254,7 +254,7 @@ impl ApiConfig {
             .read_variable_from_profile_or_env("MAAS_API_KEY")
             .filter(|key| is_non_blank(key));
         Ok(match key {
-            Some(key) => driver.account_api_key(key.trim().to_owned()),
+            Some(key) => driver.maas_api_key(key.trim().to_owned()),
             None => driver,
         })
     }

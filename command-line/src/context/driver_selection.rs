@@ -31,12 +31,12 @@ pub(crate) enum BackendKind {
 pub(crate) struct BackendArgs {
     /// Back end that manages the cluster [default: `managed_by` in the document, or palette]
     #[arg(
+        id = "backend",
         long = "backend",
-        alias = "through",
         value_name = "BACKEND",
         help_heading = "Back end options"
     )]
-    pub(crate) through: Option<BackendKind>,
+    pub(crate) kind: Option<BackendKind>,
     /// Kubeconfig of the Cluster API management cluster [default: $KUBECONFIG or ~/.kube/config]
     #[arg(long, value_name = "FILE", help_heading = "Back end options")]
     management: Option<PathBuf>,
@@ -54,7 +54,7 @@ impl BackendArgs {
         let described = document.map_or(ManagedBy::Palette, AnyDocument::managed_by);
         let is_cluster =
             document.is_none_or(|document| matches!(document.described, Described::Cluster(_)));
-        match self.through {
+        match self.kind {
             // The options apply only to clusters.
             _ if !is_cluster => described,
             Some(BackendKind::Palette) => ManagedBy::Palette,
@@ -97,8 +97,8 @@ impl BackendArgs {
 
     /// Returns the first option that was given, in the form that `reject_inapplicable_options` takes.
     pub(crate) fn first_given_backend_flag(&self) -> (&'static str, bool, OptionScope) {
-        let through = self.through.map(|_| "--backend");
-        let option = through.or_else(|| self.first_given_cluster_api_flag());
+        let backend = self.kind.map(|_| "--backend");
+        let option = backend.or_else(|| self.first_given_cluster_api_flag());
         (
             option.unwrap_or_default(),
             option.is_some(),
@@ -108,7 +108,7 @@ impl BackendArgs {
 
     /// Rejects Cluster API options together with `--backend palette`.
     pub(crate) fn reject_conflicting_flags(&self) -> Result<(), Error> {
-        match (self.through, self.first_given_cluster_api_flag()) {
+        match (self.kind, self.first_given_cluster_api_flag()) {
             (Some(BackendKind::Palette), Some(option)) => {
                 let message = format!("`{option}` cannot be used with `--backend palette`");
                 Err(Error::invalid_input(message)
@@ -153,7 +153,7 @@ impl Invocation {
         backend: &BackendArgs,
     ) -> Result<Option<lifecycle_driver::ClusterApiDriver>, Error> {
         backend.reject_conflicting_flags()?;
-        if backend.through == Some(BackendKind::Palette) {
+        if backend.kind == Some(BackendKind::Palette) {
             return Ok(None);
         }
 
@@ -222,7 +222,7 @@ impl Invocation {
             let prompt = format!("MAAS API key for gateway \"{}\": ", document.name());
             let key = prompt_for_secret(&prompt).await;
             let key = key.map_err(|_| Error::invalid_input("no MAAS API key was entered"))?;
-            driver.account_api_key(key.trim())
+            driver.maas_api_key(key.trim())
         } else {
             // The preflight check reports the missing key.
             driver

@@ -9,7 +9,7 @@ use crate::help;
 
 /// The back end options, each with its name in `kubectl`.
 const BACKEND_OPTIONS: [(&str, Option<&str>); 4] = [
-    ("through", None),
+    ("backend", None),
     ("management", Some("kubeconfig")),
     ("context", Some("context")),
     ("namespace", Some("namespace")),
@@ -97,7 +97,7 @@ fn has_backend_options(command: &str) -> bool {
     command.is_some_and(|command| {
         command
             .get_arguments()
-            .any(|option| option.get_id() == "through")
+            .any(|option| option.get_id() == "backend")
     })
 }
 

@@ -55,7 +55,7 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
 
     Some(match suggestion {
         Suggestion::LogIn => words("login", None),
-        Suggestion::Apply | Suggestion::Update | Suggestion::InstallGateway => words("apply", None),
+        Suggestion::Apply => words("apply", None),
         Suggestion::Delete => words("delete", None),
         Suggestion::ResumePools(name) => words("pools resume", Some(name)),
         Suggestion::Preview => words("plan", None),
@@ -346,7 +346,7 @@ mod tests {
     fn suggested_sdk_calls_are_rendered_as_valid_cli_commands() {
         for (suggestion, expected) in [
             (Suggestion::LogIn, "login"),
-            (Suggestion::Update, "apply"),
+            (Suggestion::Apply, "apply"),
             (Suggestion::Delete, "delete"),
             (
                 Suggestion::call_on("machines", "list"),

@@ -412,15 +412,7 @@ mod tests {
             ready,
             zone: None,
         };
-        Event {
-            at_ms,
-            left_s: None,
-            kind,
-            up_to_date: false,
-            document: None,
-            is_detail: false,
-            unhealthy: Vec::new(),
-        }
+        Event::new(at_ms, kind)
     }
 
     #[test]

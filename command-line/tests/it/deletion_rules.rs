@@ -165,10 +165,11 @@ impl Lab {
     /// Adds a cluster that has been in this state for some minutes.
     async fn add_cluster(&self, state: State, minutes: u32) {
         let clock = self.testbed.clock();
-        self.driver
-            .submit(&cluster_document(), &Default::default())
-            .await
-            .unwrap();
+        let mut creation = self.driver.apply(&cluster_document(), &ApplyOptions::new());
+        while self.palette.clusters().find(CLUSTER).await.is_err() {
+            creation.next().await.unwrap();
+        }
+        drop(creation);
         clock
             .advance(if state == State::Provisioning { 2 } else { 180 } * MINUTE)
             .await;
@@ -222,13 +223,10 @@ impl Lab {
             Case::ForceDelete { .. } => driver.force_delete(CLUSTER, "stuck"),
             Case::DeleteGateway { .. } => driver.delete_gateway(GATEWAY),
             Case::ResizeGateway { to, .. } => {
-                let (mut gateway, positions) = read_gateway(&gateway_document(1)).unwrap();
+                let (mut gateway, _) = read_gateway(&gateway_document(1)).unwrap();
                 gateway.size = to;
                 let options = ApplyOptions::new().approve_repave(true);
-                return driver
-                    .apply_gateway(&gateway, &positions, "unused", &options)
-                    .await
-                    .map(drop);
+                return driver.apply(&gateway, &options).await.map(drop);
             }
         };
         deletion.await.map(drop)

@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 use std::time::Duration;
 
 use lifecycle_driver::document::read_cluster;
-use lifecycle_driver::{Driver, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, Driver};
 use palette_client::{Client, ClientBuilder, MachineFilter};
 use testbed::{Fault, FaultKind, Testbed, maas::Timings};
 
@@ -56,8 +56,8 @@ impl ClusterFixture {
         let driver = Driver::new(maas, palette.clone())
             .maas_api_key(testbed.maas_api_key())
             .interval(Duration::from_secs(20));
-        let (document, positions) = read_cluster(CLUSTER).unwrap();
-        driver.create(&document, &positions).await.unwrap();
+        let (document, _) = read_cluster(CLUSTER).unwrap();
+        driver.apply(&document, &ApplyOptions::new()).await.unwrap();
         testbed.history().clear();
         Self {
             testbed,
@@ -303,7 +303,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
         |line: &String| line.contains("was not restored. Originally, the pool gold had size 2");
     assert!(rest.iter().any(reports_original_state), "{rest:#?}");
     tenant.testbed.clock().resume();
-    let restore = tenant.driver.update(&before, &UpdateOptions::new());
+    let restore = tenant.driver.apply(&before, &ApplyOptions::new());
     restore.await.unwrap();
 
     let folder = tempfile::tempdir().unwrap();

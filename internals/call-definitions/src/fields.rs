@@ -493,7 +493,7 @@ pub(crate) fn expand_options(
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
     let setters = fields
         .iter()
-        .map(|described| generate_setter(&described.field, SetterInput::Converted));
+        .map(|described| generate_setter(&described.field, SetterInput::Request));
     let puts = fields.iter().map(|described| {
         let name = &described.name;
         let ident = &described.field.ident;
@@ -630,6 +630,8 @@ fn is_primitive(kind: &Type) -> bool {
 pub(crate) enum SetterInput {
     /// Any type that converts into the field's type.
     Converted,
+    /// Like `Converted`, for the options of a request. Their optional lists are filters, which accumulate values.
+    Request,
     /// Exactly the field's type, so that the compiler can infer the type of `"1.33.4".parse()?`.
     Parsed,
 }
@@ -654,8 +656,7 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
     };
 
     if let Some(element) = type_argument_of(value, "Vec") {
-        // The optional lists of requests are filters, which accumulate values. Any other list is replaced as a whole.
-        if optional.is_some() && values == SetterInput::Converted {
+        if optional.is_some() && values == SetterInput::Request {
             return quote! {
                 #(#docs)*
                 ///
@@ -677,24 +678,11 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
             )
         };
         let collected = wrap(quote! { values.into_iter()#converted.collect() });
-        let is_selection = field
-            .attrs
-            .iter()
-            .any(|attribute| attribute.path().is_ident("selection"));
-        let record = is_selection.then(|| {
-            quote! {
-                self.empty_selections.remove(stringify!(#ident));
-                if self.#ident.is_empty() {
-                    self.empty_selections.insert(stringify!(#ident).to_owned());
-                }
-            }
-        });
         return quote! {
             #(#docs)*
             #[must_use]
             pub fn #ident(mut self, values: impl IntoIterator<Item = #item>) -> Self {
                 self.#ident = #collected;
-                #record
                 self
             }
         };

@@ -169,9 +169,7 @@ pub fn new(item: TokenStream) -> TokenStream {
 /// Derives `new` and a setter for each public field, for a struct that implements `Default`.
 ///
 /// Each setter copies its field's doc comment.
-///
-/// The setter of a list with `#[selection]` records in the field `empty_selections` whether the list is empty.
-#[proc_macro_derive(Setters, attributes(selection))]
+#[proc_macro_derive(Setters)]
 pub fn setters(item: TokenStream) -> TokenStream {
     fields::derive_setters(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
@@ -193,7 +191,7 @@ pub fn redacted_debug(item: TokenStream) -> TokenStream {
 /// and `JsonSchema` if the crate's `schema` feature is enabled. The arguments are further traits to derive.
 ///
 /// A struct is `#[non_exhaustive]`, so that it can gain fields after its release. The argument `exhaustive` opts out. It is
-/// only for structs that were released without that attribute, because existing code builds them with literals.
+/// only for the structs that the manual builds with literals: documents and `Owner`.
 ///
 /// The JSON omits `None`, and the default value of a field that is marked `#[or_default]`. Enum variants are in snake
 /// case.

@@ -19,27 +19,25 @@ pub fn machine_from_maas(machine: &maas_client::Machine) -> Machine {
 
     let zone = machine.zone.as_ref().map(|zone| zone.name.clone());
     let pool = machine.pool.as_ref().map(|pool| pool.name.clone());
-    Machine {
-        system_id: machine.system_id.clone(),
-        hostname: machine.hostname.clone(),
-        status: convert_machine_status(machine.status),
-        status_since_ms: None,
-        locked: machine.locked,
-        zone: zone.unwrap_or_default(),
-        resource_pool: pool.unwrap_or_default(),
-        arch: machine.architecture.clone(),
-        cpu: machine.cpu_count,
-        mem_mib: u32::try_from(machine.memory).unwrap_or(u32::MAX),
-        disk_gb: disks.into_iter().map(|disk| gb(disk.size)).collect(),
-        tags: machine.tag_names.clone(),
-        power: match machine.power_state {
-            PowerState::On => Power::On,
-            PowerState::Off => Power::Off,
-            PowerState::Error => Power::Error,
-            _ => Power::Unknown,
-        },
-        ..Machine::default()
-    }
+    let mut converted = Machine::default();
+    converted.system_id = machine.system_id.clone();
+    converted.hostname = machine.hostname.clone();
+    converted.status = convert_machine_status(machine.status);
+    converted.locked = machine.locked;
+    converted.zone = zone.unwrap_or_default();
+    converted.resource_pool = pool.unwrap_or_default();
+    converted.arch = machine.architecture.clone();
+    converted.cpu = machine.cpu_count;
+    converted.mem_mib = u32::try_from(machine.memory).unwrap_or(u32::MAX);
+    converted.disk_gb = disks.into_iter().map(|disk| gb(disk.size)).collect();
+    converted.tags = machine.tag_names.clone();
+    converted.power = match machine.power_state {
+        PowerState::On => Power::On,
+        PowerState::Off => Power::Off,
+        PowerState::Error => Power::Error,
+        _ => Power::Unknown,
+    };
+    converted
 }
 
 /// Converts a status of the MAAS client to that of the engine.

@@ -232,12 +232,6 @@ impl Clock {
         correct_skew.map_or(timestamp, |correct_skew| correct_skew(timestamp))
     }
 
-    /// Former name of [`Clock::correct_skew`].
-    #[doc(hidden)]
-    pub fn put_right(&self, timestamp: Timestamp) -> Timestamp {
-        self.correct_skew(timestamp)
-    }
-
     /// Sleeps until `duration` has passed on this clock.
     pub async fn sleep(&self, duration: Duration) {
         (self.sleep)(duration).await;
@@ -271,9 +265,6 @@ impl fmt::Debug for Clock {
         f.debug_struct("Clock").field("now", &self.now()).finish()
     }
 }
-
-#[doc(hidden)]
-pub use format_duration as in_words;
 
 /// Formats a duration for display: `300ms`, `1.5s`, `2m`, `1h30m`.
 pub fn format_duration(span: Duration) -> String {

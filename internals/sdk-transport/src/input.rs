@@ -5,7 +5,6 @@
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
-use crate::definition::is_former_name;
 use crate::{Error, Message, Suggestion, json_error, message, text::without_value};
 
 /// Whether error messages can include the invalid value.
@@ -135,12 +134,7 @@ pub(crate) fn unknown_spelled<'a>(
     others: &[(&str, &'a str)],
     spell: impl Fn(&'a str) -> Message,
 ) -> Error {
-    let known: Vec<&str> = known
-        .iter()
-        .copied()
-        .filter(|known| !is_former_name(known))
-        .collect();
-    let hint = match (suggest_name(name, &known, others), known.split_first()) {
+    let hint = match (suggest_name(name, known, others), known.split_first()) {
         (Some(meant), _) => message!["did you mean `", spell(meant), "`?"],
         (None, None) => "remove it, because no options are accepted here".into(),
         (None, Some((first, rest))) => {

@@ -35,10 +35,6 @@ pub enum Suggestion {
     TrustCa,
     /// Apply a document: "`apply`".
     Apply,
-    /// Update a cluster: "`update`".
-    Update,
-    /// Install a gateway: "`install_gateway`".
-    InstallGateway,
     /// Delete a cluster: "`delete`".
     Delete,
     /// Resume the machine pools of this name: "`driver.resume()`".
@@ -171,8 +167,6 @@ impl Suggestion {
             Self::TrustCa => "pass the server's CA certificate to the client, or use the hostname in the server's certificate".to_owned(),
             Self::RaiseRequestTimeout => "if the server is only slow, raise the client's timeout".to_owned(),
             Self::Apply => "`apply`".to_owned(),
-            Self::Update => "`update`".to_owned(),
-            Self::InstallGateway => format!("`{}`", rename("install_gateway")),
             Self::Delete => "`delete`".to_owned(),
             Self::ResumePools(_) => "`driver.resume()`".to_owned(),
             Self::Preview => "`preview`".to_owned(),

@@ -3,7 +3,7 @@
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, Desired, EtcdMember, EtcdView, Machine, MachineStatus, NetSpec,
-    NetworkInput, Node, Owner, Policy, PoolSpec, Power, Strategy, Tri, World,
+    NetworkInput, Node, Ownerr, Strategy, Tri, World,
 };
 
 const T0: i64 = 1_770_000_000_000;
@@ -142,21 +142,17 @@ pub fn network_with_ranges(prefixes: u32) -> NetworkInput {
             let a = std::net::Ipv4Addr::from(base + (at << 8));
             ipnet::IpNet::V4(ipnet::Ipv4Net::new_assert(a, 24))
         };
-        let network = NetSpec {
-            pod_cidr: Some(net(10 << 24, place)),
-            service_cidr: Some(net(20 << 24, i)),
-            routable_pods: i % 3 == 0,
-            ..NetSpec::default()
-        };
+        let mut network = NetSpec::default();
+        network.pod_cidr = Some(net(10 << 24, place));
+        network.service_cidr = Some(net(20 << 24, i));
+        network.routable_pods = i % 3 == 0;
         desired
             .clusters
             .push(ClusterSpec::new(format!("c{i:06}")).network(network));
     }
-    NetworkInput {
-        desired,
-        subnets: Vec::new(),
-        policy: Policy::default(),
-    }
+    let mut input = NetworkInput::default();
+    input.desired = desired;
+    input
 }
 
 /// Returns an unordered six-character ID, like a MAAS system ID.
@@ -209,28 +205,24 @@ fn add_running_cluster(w: &mut World, spec: ClusterSpec) {
             n.ready_since_ms = n.joined_ms;
             w.observed.nodes.push(n);
             if pool.id == "cp" {
-                members.push(EtcdMember {
-                    member_id: format!("e-{id}"),
-                    name: id.clone(),
-                    node: Some(id),
-                    healthy: Tri::True,
-                    leader: k == pool.size,
-                    ..EtcdMember::default()
-                });
+                let mut member = EtcdMember::default();
+                member.member_id = format!("e-{id}");
+                member.name = id.clone();
+                member.node = Some(id);
+                member.healthy = Tri::True;
+                member.leader = k == pool.size;
+                members.push(member);
             }
         }
     }
-    let view = EtcdView {
-        as_of_ms: w.now_ms,
-        reachable: true,
-        members,
-    };
+    let mut view = EtcdView::default();
+    view.as_of_ms = w.now_ms;
+    view.reachable = true;
+    view.members = members;
     w.observed.etcd.insert(spec.id.clone(), view);
-    let obs = ClusterObs {
-        initialized: true,
-        provisioned_ms: Some(DAY_AGO_MS + 2_000_000),
-        ..ClusterObs::default()
-    };
+    let mut obs = ClusterObs::default();
+    obs.initialized = true;
+    obs.provisioned_ms = Some(DAY_AGO_MS + 2_000_000);
     w.observed.clusters.insert(spec.id.clone(), obs);
     w.desired.clusters.push(spec);
 }

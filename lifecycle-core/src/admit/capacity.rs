@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// Result of the capacity check for one pool: how many machines it needs, and how many are available.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct PoolCapacity {
     /// Name of the node pool whose capacity is reported.
     pub pool: Id,
@@ -77,7 +77,7 @@ impl PoolCapacity {
 }
 
 /// Result of `check_capacity`: whether there are enough free machines for each pool of a cluster.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct CapacityReport {
     /// Whether every pool can get all the machines that it needs.
     pub enough: bool,

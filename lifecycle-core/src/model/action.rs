@@ -11,7 +11,7 @@ use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev, SubjectPa
 /// Execute the action only if no pending action has the same `id` and its [`Guard`] holds at that moment. An action is
 /// safe to repeat as long as its guard holds.
 // Actions are also read back as pending actions, so fields that the caller did not store get their defaults.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Action {
     /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
     /// without a node, the node part is the MAAS system ID.
@@ -351,7 +351,7 @@ pub enum MemberKind {
 /// Preconditions of an action, which the caller checks against the current state immediately before executing it.
 ///
 /// Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Guard {
     /// The MAAS status that the machine must have for the action to run.
     pub status: Option<MachineStatus>,
@@ -413,10 +413,18 @@ pub enum OwnerRule {
 }
 
 /// An action that the caller has started, and whose effect may not be visible in the observed state yet.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct PendingAction {
     /// The action that was started.
     pub action: Action,
     /// Time at which the action was started, in milliseconds since the Unix epoch.
     pub issued_ms: Millis,
+}
+
+impl PendingAction {
+    /// Creates the record of an action that was issued at this time.
+    #[must_use]
+    pub const fn new(action: Action, issued_ms: Millis) -> Self {
+        Self { action, issued_ms }
+    }
 }

@@ -10,7 +10,7 @@ use crate::{Action, Args, Id, Memory, Millis, SubjectPath, moment_text};
 ///
 /// Execute `actions` in order, and keep `memory` for the next call. Call `decide` again when the observed state
 /// changes, or at `next_wakeup_ms` at the latest.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Decision {
     /// Actions to execute now, in this order.
     pub actions: Vec<Action>,
@@ -90,7 +90,7 @@ impl fmt::Display for Decision {
 }
 
 /// Status of all clusters and gateways.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct FleetStatus {
     /// Status of each cluster, keyed by name.
     pub clusters: BTreeMap<Id, Status>,
@@ -144,7 +144,7 @@ impl fmt::Display for FleetStatus {
 }
 
 /// Status of one cluster or gateway.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Status {
     /// Lifecycle state of the cluster or gateway, such as `running` or `updating`.
     pub state: State,
@@ -237,7 +237,7 @@ impl fmt::Display for State {
 }
 
 /// Progress of a cluster, gateway or pool toward its desired state.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Progress {
     /// Number of nodes that are in the desired state. During a deletion, the number of released machines.
     pub done: u32,
@@ -249,12 +249,20 @@ pub struct Progress {
 }
 
 /// A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Condition {
     /// Code that identifies the status condition.
     pub code: ConditionCode,
     /// Details of the condition, such as the affected node.
     pub args: Args,
+}
+
+impl Condition {
+    /// Creates a condition with its details.
+    #[must_use]
+    pub const fn new(code: ConditionCode, args: Args) -> Self {
+        Self { code, args }
+    }
 }
 
 /// Types of status conditions for clusters and gateways.
@@ -312,7 +320,7 @@ pub enum ConditionCode {
 }
 
 /// Node counts and rolling update status of one pool.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct PoolStatus {
     /// Desired number of nodes in the pool.
     pub size: u32,
@@ -371,7 +379,7 @@ impl fmt::Display for Rollout {
 }
 
 /// Explains why the engine acted on a cluster, pool or node, or why it did not.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Explain {
     /// Path of the cluster, pool or node, such as `c1`, `c1/cp` or `c1/cp/cp-1`.
     pub subject: String,
@@ -447,7 +455,7 @@ impl fmt::Display for Verdict {
 }
 
 /// An event or operator action that would end a wait.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Unblock {
     /// What the engine is waiting for, such as a machine or an approval.
     pub kind: UnblockKind,
@@ -515,7 +523,7 @@ pub enum UnblockKind {
 }
 
 /// An inconsistency that the engine found in its input, such as a duplicate ID.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Diagnostic {
     /// Code that identifies the inconsistency that the engine found.
     pub code: DiagnosticCode,

@@ -9,7 +9,7 @@ use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 
 /// Desired state of all clusters and gateways. Change it only through [`admit`](crate::admit()), which validates each
 /// request.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct Desired {
     /// Version of the desired state's format, which must be 1.
@@ -82,7 +82,7 @@ impl Default for Desired {
 }
 
 /// Desired state of a Private Cloud Gateway. The engine treats a gateway as a cluster with only a control-plane pool.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PcgSpec {
     /// Name of the gateway. The name must be unique among clusters and gateways.
@@ -137,7 +137,7 @@ impl PcgSpec {
 ///
 /// A spec contains the cluster's pools and network, and records requests such as a pause or a deletion. Build one in
 /// code, or convert a cluster document with its `plan` method.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterSpec {
     /// Name of the cluster. The name must be unique among clusters and gateways.
@@ -369,7 +369,7 @@ pub enum Role {
 }
 
 /// Record of an accepted force delete request.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct ForceDelete {
     /// Time at which the request was accepted, in milliseconds since the Unix epoch.
@@ -379,6 +379,18 @@ pub struct ForceDelete {
     /// Free-text reason for the force delete.
     #[or_default]
     pub reason: String,
+}
+
+impl ForceDelete {
+    /// Creates the record of a force delete that was requested at this time.
+    #[must_use]
+    pub fn new(requested_ms: Millis, actor_role: Role, reason: impl Into<String>) -> Self {
+        Self {
+            requested_ms,
+            actor_role,
+            reason: reason.into(),
+        }
+    }
 }
 
 /// Whether a pool contains control-plane nodes or worker nodes.
@@ -395,7 +407,7 @@ pub enum PoolRole {
 ///
 /// A spec sets the pool's size, its machine constraints and its rolling update strategy. Changing `revision` replaces
 /// the nodes, whereas changing `inplace_revision` updates them in place.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PoolSpec {
     /// Name of the pool. Must be unique in the cluster.
@@ -747,7 +759,7 @@ pub enum Erase {
 }
 
 /// A Kubernetes node taint.
-#[data(exhaustive, Eq, PartialOrd, Ord, Read)]
+#[data(Eq, PartialOrd, Ord, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Taint {
     /// Key of the taint, such as `example.com/gpu`.

@@ -175,7 +175,7 @@ pub enum Severity {
 }
 
 /// An error or warning about a document, request or plan.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Finding {
     /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
@@ -324,7 +324,7 @@ impl fmt::Display for Finding {
 }
 
 /// Error that explains why the engine rejected a request or could not parse its input.
-#[data(exhaustive, Eq, thiserror::Error)]
+#[data(Eq, thiserror::Error)]
 pub struct Refusal {
     /// Stable code that identifies the problem, such as `E_CAPACITY`.
     pub code: Code,
@@ -401,7 +401,7 @@ fn write_details(
 }
 
 /// The result of an accepted request: the new desired state and any warnings.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Admission {
     /// The desired state with the request applied. Store it as `World.desired`.
     pub desired: Desired,

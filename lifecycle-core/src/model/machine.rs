@@ -7,7 +7,7 @@ use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
 /// Observed state of a MAAS machine: its status, hardware, location and owner.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Machine {
     /// MAAS system ID of the machine.
     pub system_id: String,
@@ -83,12 +83,23 @@ impl PlannedAllocation {
 }
 
 /// A temporary ban on allocating a machine, set by the caller.
-#[data(exhaustive, Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub struct Exclusion {
     /// Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`.
     pub why: String,
     /// Time at which the exclusion ends, in milliseconds since the Unix epoch.
     pub until_ms: Millis,
+}
+
+impl Exclusion {
+    /// Creates an exclusion that ends at this time.
+    #[must_use]
+    pub fn new(why: impl Into<String>, until_ms: Millis) -> Self {
+        Self {
+            why: why.into(),
+            until_ms,
+        }
+    }
 }
 
 impl Machine {

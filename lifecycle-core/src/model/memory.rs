@@ -7,7 +7,7 @@ use crate::{Id, Millis, Rev};
 ///
 /// Copy the memory from each decision into the next `World`. Losing the memory is safe, but can delay a force delete or
 /// the quarantine of a failing machine.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Memory {
     /// Version of the format in which the engine stores its memory. The version is always 1.
     #[serde(default = "default_u32::<1>", skip_serializing_if = "equals_u32::<1>")]
@@ -109,7 +109,7 @@ impl Memory {
 }
 
 /// State that the engine remembers about a cluster or gateway.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct ClusterMemory {
     /// Time at which the cluster began Deleting or Aborting. The 15-minute wait for a force delete starts at this time.
     pub terminating_since_ms: Option<Millis>,
@@ -124,7 +124,7 @@ pub struct ClusterMemory {
 }
 
 /// State of an open circuit breaker, which stops node removals after many nodes fail at once.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct MassFailure {
     /// Time at which the engine stopped removing nodes because many had failed, in milliseconds since the Unix epoch.
     pub since_ms: Millis,
@@ -138,7 +138,7 @@ pub struct MassFailure {
 }
 
 /// State that the engine remembers about a pool.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct PoolMemory {
     /// Highest number used so far in a node name (`{pool}-{k}`).
     #[or_default]
@@ -153,7 +153,7 @@ pub struct PoolMemory {
 }
 
 /// State that the engine remembers about a pool's rolling update.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct RolloutMemory {
     /// Revision (configuration hash) that the rolling update deploys.
     pub revision: Rev,
@@ -174,7 +174,7 @@ pub struct RolloutMemory {
 }
 
 /// State that the engine remembers about a node.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct NodeMemory {
     /// Time since which the node has been unhealthy, in milliseconds since the Unix epoch.
     pub suspect_since_ms: Option<Millis>,
@@ -185,7 +185,7 @@ pub struct NodeMemory {
 }
 
 /// State that the engine remembers about a machine.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct MachineMemory {
     /// Times of the machine's failures in the last 24 hours, up to the 8 most recent.
     #[or_default]

@@ -9,7 +9,7 @@ use crate::{Desired, Finding, Id, Policy};
 use ipnet::IpNet;
 
 /// Subnet and IP address ranges of a cluster or gateway.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetSpec {
     /// ID of the subnet for the nodes. If absent, the engine does not check for free IP addresses.
@@ -90,7 +90,7 @@ impl NetSpec {
 }
 
 /// Observed state of a MAAS subnet.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Subnet {
     /// ID by which cluster and pool specs refer to the subnet.
     pub id: Id,
@@ -109,8 +109,22 @@ pub struct Subnet {
     pub reserved: Vec<IpNet>,
 }
 
+impl Subnet {
+    /// Creates a subnet without a gateway or reserved ranges.
+    #[must_use]
+    pub fn new(id: impl Into<Id>, cidr: IpNet, free_ips: u32) -> Self {
+        Self {
+            id: id.into(),
+            cidr,
+            free_ips,
+            gateway: None,
+            reserved: Vec::new(),
+        }
+    }
+}
+
 /// Input of [`plan_network`](crate::plan_network).
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetworkInput {
     /// The clusters and gateways that need IP addresses.
@@ -124,7 +138,7 @@ pub struct NetworkInput {
 }
 
 /// The IP addresses that clusters and gateways need, compared with what their subnets provide.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct NetworkPlan {
     /// IP addresses needed by each cluster and gateway, keyed by name.
     pub owners: BTreeMap<Id, NetworkOwner>,
@@ -158,7 +172,7 @@ impl fmt::Display for NetworkPlan {
 }
 
 /// Number of IP addresses that one cluster or gateway needs.
-#[data(exhaustive, Copy, Default, Eq)]
+#[data(Copy, Default, Eq)]
 pub struct NetworkOwner {
     /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,
@@ -167,7 +181,7 @@ pub struct NetworkOwner {
 }
 
 /// Number of IP addresses needed in one subnet.
-#[data(exhaustive, Copy, Default, Eq)]
+#[data(Copy, Default, Eq)]
 pub struct SubnetUse {
     /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,

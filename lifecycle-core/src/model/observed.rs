@@ -9,7 +9,7 @@ use crate::prelude::*;
 use crate::{Id, Machine, Millis, NodeFacts, PendingAction, Rev, Subnet, Tri, Version};
 
 /// A snapshot of all machines, nodes, etcd members and subnets, which the caller collects before each decision.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Observed {
     /// Time of the snapshot in milliseconds since the Unix epoch, taken from the server's clock before the first read.
     pub as_of_ms: Millis,
@@ -79,7 +79,7 @@ impl Observed {
 
 /// Observed state of a node. For the engine, a node exists as soon as its machine is allocated, before it joins
 /// Kubernetes.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Node {
     /// Name of the node in the form `{pool}-{k}`, unique in its cluster.
     pub id: Id,
@@ -177,7 +177,7 @@ pub enum Maintenance {
 }
 
 /// Observed state of a node's drain.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Drain {
     /// Whether the engine or an operator started the drain.
     #[or_default]
@@ -224,7 +224,7 @@ pub enum DrainState {
 }
 
 /// Observed membership and health of a cluster's etcd.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct EtcdView {
     /// Time at which etcd was queried, in milliseconds since the Unix epoch.
     pub as_of_ms: Millis,
@@ -237,7 +237,7 @@ pub struct EtcdView {
 }
 
 /// Observed state of one etcd member.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct EtcdMember {
     /// etcd's ID for the member.
     pub member_id: String,
@@ -282,7 +282,7 @@ fn deserialize_ip_addresses<'de, D: serde::Deserializer<'de>>(
 }
 
 /// Stored record of a cluster or gateway: its reported state and lifecycle timestamps.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct ClusterObs {
     /// State that Palette reports. For an engine-managed cluster, the only value is `deleted`.
     pub state: Option<String>,
@@ -330,7 +330,7 @@ pub(crate) fn is_deleted(state: Option<&str>) -> bool {
 }
 
 /// State of a Palette-managed gateway, as reported by Palette.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct PcgObs {
     /// State that Palette reports for the gateway, such as `running`.
     pub state: Option<String>,

@@ -17,7 +17,7 @@ pub enum Planner {
 }
 
 /// Options for `preview`, which plans a change without applying it.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewOptions {
     /// Rules to simulate. Default: Cluster API's rules for clusters that Palette or Cluster API manages, and the
@@ -71,7 +71,7 @@ impl PreviewOptions {
 /// The result of `preview`: the simulated steps of a change, its estimated duration and its risks.
 ///
 /// Check `feasible` first. If it is false, `blockers` explains why the change cannot finish.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Plan {
     /// The rules that were simulated: the engine's or Cluster API's.
     pub planner: Planner,
@@ -168,7 +168,7 @@ pub struct PackValueChange {
 }
 
 /// The machine use and availability of one pool during a plan.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct PoolFigures {
     /// Name of the pool's cluster, gateway or machine pools document.
     pub cluster: Id,
@@ -184,7 +184,7 @@ pub struct PoolFigures {
 }
 
 /// One step of a plan: the actions that start at the same simulated time.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Step {
     /// Simulated time of the step, in milliseconds since the Unix epoch.
     pub at_ms: Millis,
@@ -204,7 +204,7 @@ pub enum Change {
 }
 
 /// Summary of a preview of the same request with a different strategy or one more spare machine.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Alternative {
     /// How this alternative differs from the requested plan.
     pub change: Change,

@@ -3,7 +3,7 @@ use crate::Erase;
 use crate::prelude::*;
 
 /// Limits, timeouts and step durations that apply to all clusters. Every field has a default.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Policy {
     /// Maximum age of an observation that the engine acts on, in seconds. Default: 600.
@@ -105,7 +105,7 @@ impl Default for Policy {
 }
 
 /// Maximum numbers of clusters, nodes and machines that the engine accepts.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
     /// Maximum number of clusters and gateways. Default: 20000.
@@ -127,7 +127,7 @@ impl Default for Limits {
 }
 
 /// Expected duration and deadline of one step, such as deploying a machine.
-#[data(exhaustive, Copy, Eq)]
+#[data(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct StepTime {
     /// Median duration of the step, in seconds.
@@ -154,7 +154,7 @@ pub(crate) fn total_p50_s(steps: &[StepTime]) -> u32 {
 }
 
 /// Disk throughput that is used to estimate how long a full erase takes.
-#[data(exhaustive, Copy, Eq)]
+#[data(Copy, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct EraseRate {
     /// Median speed of erasing a disk, in MB/s.
@@ -168,7 +168,7 @@ pub struct EraseRate {
 
 /// Expected durations and deadlines of each step, for estimates and timeouts. You can replace the defaults with your
 /// own measurements.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 #[serde(default, deny_unknown_fields)]
 pub struct Timings {
     /// Time to allocate a machine.

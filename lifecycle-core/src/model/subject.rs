@@ -10,8 +10,7 @@ const SEPARATOR: char = '/';
 /// Parts are returned as written, including an empty part and the `-` placeholder of an action ID.
 ///
 /// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::SubjectPath;
+/// use lifecycle_core::SubjectPath;
 ///
 /// for (text, depth, cluster, pool, node, verb, pool_key) in [
 ///     ("", 0, "", None, None, None, ""),

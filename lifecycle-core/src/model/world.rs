@@ -7,7 +7,7 @@ use crate::{Desired, Memory, Millis, Observed, Policy};
 ///
 /// The engine reads nothing else, so the same `World` always gives the same result. Before each call to
 /// [`decide`](crate::decide()), update `now_ms` and `observed`, and copy `memory` from the previous decision.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct World {
     /// The caller's current time, in milliseconds since the Unix epoch.

@@ -59,8 +59,7 @@ pub struct Targets {
 /// checks neither etcd nor whether MAAS has a free machine.
 ///
 /// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::planner::{MachineDeployment, MachineSet, rolling_update};
+/// use lifecycle_core::planner::{MachineDeployment, MachineSet, rolling_update};
 ///
 /// let six = MachineSet { wanted: 6, present: 6, available: 6 };
 /// let next = rolling_update(&MachineDeployment {

@@ -308,7 +308,7 @@ impl PoolsDocument {
 
     /// Maps each revision that an up-to-date machine may have to the equivalent revision in [`plan`](Self::plan).
     ///
-    /// A machine's revision is stored in MAAS when the machine is deployed. Earlier releases hashed `user_data` byte
+    /// A machine's revision is stored in MAAS when the machine is deployed. A stored revision may hash `user_data` byte
     /// for byte, so equivalent content can have several revisions. Look up a stored revision in this map before you
     /// compare it. A revision that is not in the map belongs to a different configuration.
     ///
@@ -525,7 +525,7 @@ impl MachinePool {
     /// Returns the revision for the given image name and user data.
     fn revision_for_image(&self, image: &str, text: Option<&String>) -> Rev {
         let mut parts = vec![Some(image), text.map(String::as_str)];
-        // Fields added in later releases are hashed only if set. Otherwise every deployed machine would become
+        // Stored revisions lack the following fields, so they are hashed only if set. Otherwise every deployed machine would become
         // outdated.
         if self.in_memory {
             parts.push(Some("in_memory"));

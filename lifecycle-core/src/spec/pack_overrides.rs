@@ -8,125 +8,59 @@ use crate::prelude::*;
 /// A JSON object to merge into a pack's values. As in Helm, maps merge, lists replace, and null removes a key.
 pub type Patch = serde_json::Value;
 
-/// Overrides the values of one pack in the cluster profile. To change single values, use
-/// [`ClusterProfile::patch`](super::ClusterProfile::patch).
-#[data(exhaustive, Eq, New)]
+/// Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`.
+// The order of the fields is part of stored revisions and saved plans.
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
+#[read(check = require_an_override)]
 pub struct PackOverride {
     /// Name of the pack in the cluster profile.
     pub name: String,
     /// Version tag of the pack. Default: the version in the cluster profile.
     pub tag: Option<String>,
-    /// YAML text that replaces the pack's `values.yaml`. Empty if the pack has only a patch.
-    #[sensitive]
-    pub values: String,
-}
-
-/// Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`.
-// Programs build `PackOverride` with struct literals, so it cannot have the field `patch` itself.
-#[data(Read)]
-#[serde(deny_unknown_fields)]
-#[read(check = require_an_override)]
-#[cfg_attr(feature = "schema", schemars(rename = "PackOverride"))]
-pub(super) struct PackEntry {
-    /// Name of the pack in the cluster profile.
-    name: String,
-    /// Version tag of the pack. Default: the version in the cluster profile.
-    tag: Option<String>,
     /// YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
     /// relative to the document. Default: the profile's values.
     #[read(with = read_pack_values)]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    values: Option<String>,
+    #[sensitive]
+    pub values: Option<String>,
     /// Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none.
     #[or_default]
-    presets: Vec<String>,
+    pub presets: Vec<String>,
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
     /// text stays as it is. After an upgrade, the patch applies to the new version's values.
     #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
-    patch: Option<Patch>,
+    #[sensitive]
+    pub patch: Option<Patch>,
     /// List entries to add after `patch`, in the same shape. An entry that the list already has is not added again.
     #[read(with = read_append)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
-    append: Option<Patch>,
+    #[sensitive]
+    pub append: Option<Patch>,
 }
 
-impl PackEntry {
+impl PackOverride {
     fn has_edits(&self) -> bool {
         self.patch.is_some() || self.append.is_some() || !self.presets.is_empty()
     }
+
+    /// Omits empty `values` beside an edit. Both forms edit the profile's values, and must have the same digest.
+    pub(super) fn omit_empty_values(&mut self) {
+        if self.has_edits() {
+            self.values.take_if(|values| values.is_empty());
+        }
+    }
 }
 
-/// The entries of `packs`, as the fields of a profile hold them.
-#[derive(Default)]
-pub(super) struct PackFields {
-    pub(super) packs: Vec<PackOverride>,
-    pub(super) presets: BTreeMap<String, Vec<String>>,
-    pub(super) patches: BTreeMap<String, Patch>,
-    pub(super) appends: BTreeMap<String, Patch>,
-}
-
-impl PackFields {
-    pub(super) fn from_entries(entries: Vec<PackEntry>) -> Self {
-        let mut fields = Self::default();
-        for PackEntry {
-            name,
-            tag,
-            values,
-            presets,
-            patch,
-            append,
-        } in entries
-        {
-            if !presets.is_empty() {
-                fields.presets.insert(name.clone(), presets);
-            }
-            fields
-                .patches
-                .extend(patch.map(|patch| (name.clone(), patch)));
-            fields
-                .appends
-                .extend(append.map(|additions| (name.clone(), additions)));
-            fields.packs.push(PackOverride {
-                name,
-                tag,
-                values: values.unwrap_or_default(),
-            });
-        }
-        fields
-    }
-
-    pub(super) fn into_entries(mut self) -> Vec<PackEntry> {
-        for name in self
-            .patches
-            .keys()
-            .chain(self.appends.keys())
-            .chain(self.presets.keys())
-        {
-            if self.packs.iter().all(|pack| pack.name != *name) {
-                self.packs.push(PackOverride::new(name, ""));
-            }
-        }
-
-        let entries = self
-            .packs
-            .into_iter()
-            .map(|PackOverride { name, tag, values }| {
-                let mut entry = PackEntry {
-                    presets: self.presets.remove(&name).unwrap_or_default(),
-                    patch: self.patches.remove(&name),
-                    append: self.appends.remove(&name),
-                    values: None,
-                    name,
-                    tag,
-                };
-                entry.values =
-                    Some(values).filter(|values| !values.is_empty() || !entry.has_edits());
-                entry
-            });
-        entries.collect()
-    }
+/// Returns the entry of a pack, which is added if it is missing.
+pub(super) fn pack_entry(packs: &mut Vec<PackOverride>, name: String) -> &mut PackOverride {
+    let found = packs.iter().position(|pack| pack.name == name);
+    let index = found.unwrap_or_else(|| {
+        packs.push(PackOverride::new(name));
+        packs.len() - 1
+    });
+    &mut packs[index]
 }
 
 fn require_an_override(fields: &mut Fields<'_, '_>) {
@@ -143,8 +77,9 @@ pub(super) fn read_pack_entries(
     node: &Node,
     path: &str,
     reader: &mut Reader,
-) -> Option<Vec<PackEntry>> {
-    let entries = Vec::<PackEntry>::read(node, path, reader)?;
+) -> Option<Vec<PackOverride>> {
+    let mut entries = Vec::<PackOverride>::read(node, path, reader)?;
+    entries.iter_mut().for_each(PackOverride::omit_empty_values);
     let is_repeated = |name: &str| entries.iter().filter(|entry| entry.name == name).count() > 1;
     match entries
         .iter()

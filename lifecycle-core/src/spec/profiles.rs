@@ -1,24 +1,17 @@
 //! References to Palette profiles in a cluster document, with their pack values and variables.
 
-use call_definitions::RedactedDebug;
 use core::fmt;
 
-use serde::{Deserialize, Serialize};
-
-use super::pack_overrides::{PackEntry, PackFields, PackOverride, Patch, read_pack_entries};
+use super::pack_overrides::{PackOverride, Patch, pack_entry, read_pack_entries};
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::Code;
 use crate::prelude::*;
 
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
-#[derive(Clone, RedactedDebug, Default, PartialEq, Eq, Serialize, Deserialize, New)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
-#[serde(
-    deny_unknown_fields,
-    from = "SerializedProfile",
-    into = "SerializedProfile"
-)]
+// The order of the fields is part of stored revisions and saved plans.
+#[data(exhaustive, Default, Eq, New)]
+#[serde(deny_unknown_fields)]
 pub struct ClusterProfile {
     /// Name of the cluster profile. Identify the profile by either `name` or `uid`.
     pub name: Option<String>,
@@ -31,41 +24,22 @@ pub struct ClusterProfile {
     /// or else the first of `project`, `tenant` and `system` that has the profile.
     pub scope: Option<ProfileScope>,
     /// Pack values for this cluster, which override the values in the cluster profile. Default: none.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(with = "Vec<PackEntry>"))]
+    #[or_default]
     pub packs: Vec<PackOverride>,
-    /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    #[sensitive]
-    pub patches: BTreeMap<String, Patch>,
-    /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    #[sensitive]
-    pub appends: BTreeMap<String, Patch>,
-    /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub presets: BTreeMap<String, Vec<String>>,
     /// Values for the profile's variables, keyed by variable name. Default: none.
-    #[serde(default)]
+    #[or_default]
     #[sensitive]
     pub variables: BTreeMap<String, String>,
     /// Profile variables whose values come from the environment, keyed by variable name. Each entry has the form
     /// `{env: REGISTRY_TOKEN, version: 2}`. Default: none.
-    #[serde(default)]
+    #[or_default]
     pub secret_variables: BTreeMap<String, SecretVariable>,
 }
 
 /// Palette add-on profile of a cluster, such as a load balancer or monitoring.
-#[derive(Clone, RedactedDebug, PartialEq, Eq, Serialize, Deserialize, New)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
-#[serde(
-    deny_unknown_fields,
-    from = "SerializedAddon",
-    into = "SerializedAddon"
-)]
+// The order of the fields is part of stored revisions and saved plans.
+#[data(exhaustive, Eq, New, Read)]
+#[serde(deny_unknown_fields)]
 pub struct AddonProfile {
     /// Name of the add-on profile.
     pub name: String,
@@ -75,26 +49,12 @@ pub struct AddonProfile {
     /// the first of `project`, `tenant` and `system` that has the profile.
     pub scope: Option<ProfileScope>,
     /// Pack values for this cluster, which override the values in the add-on profile. Default: none.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(with = "Vec<PackEntry>"))]
+    #[or_default]
+    #[read(with = read_pack_entries)]
     pub packs: Vec<PackOverride>,
-    /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    #[sensitive]
-    pub patches: BTreeMap<String, Patch>,
-    /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    #[sensitive]
-    pub appends: BTreeMap<String, Patch>,
-    /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
-    #[serde(default)]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub presets: BTreeMap<String, Vec<String>>,
     /// Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
     /// `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
-    #[serde(default)]
+    #[or_default]
     #[sensitive]
     pub variables: BTreeMap<String, VariableValue>,
 }
@@ -169,23 +129,22 @@ impl AddonProfile {
     /// Sets the patch of a pack. Pass a JSON object, such as `json!({"charts": {"cilium": {"debug": true}}})`.
     #[must_use]
     pub fn patch(mut self, pack: impl Into<String>, patch: Patch) -> Self {
-        self.patches.insert(pack.into(), patch);
+        pack_entry(&mut self.packs, pack.into()).patch = Some(patch);
         self
     }
 
     /// Sets the list entries to add to a pack, such as `json!({"kubeadmconfig": {"preKubeadmCommands": ["sync"]}})`.
     #[must_use]
     pub fn append(mut self, pack: impl Into<String>, entries: Patch) -> Self {
-        self.appends.insert(pack.into(), entries);
+        pack_entry(&mut self.packs, pack.into()).append = Some(entries);
         self
     }
 
     /// Selects one more preset of a pack.
     #[must_use]
     pub fn preset(mut self, pack: impl Into<String>, preset: impl Into<String>) -> Self {
-        self.presets
-            .entry(pack.into())
-            .or_default()
+        pack_entry(&mut self.packs, pack.into())
+            .presets
             .push(preset.into());
         self
     }
@@ -195,23 +154,22 @@ impl ClusterProfile {
     /// Sets the patch of a pack. Pass a JSON object, such as `json!({"charts": {"cilium": {"debug": true}}})`.
     #[must_use]
     pub fn patch(mut self, pack: impl Into<String>, patch: Patch) -> Self {
-        self.patches.insert(pack.into(), patch);
+        pack_entry(&mut self.packs, pack.into()).patch = Some(patch);
         self
     }
 
     /// Sets the list entries to add to a pack, such as `json!({"kubeadmconfig": {"preKubeadmCommands": ["sync"]}})`.
     #[must_use]
     pub fn append(mut self, pack: impl Into<String>, entries: Patch) -> Self {
-        self.appends.insert(pack.into(), entries);
+        pack_entry(&mut self.packs, pack.into()).append = Some(entries);
         self
     }
 
     /// Selects one more preset of a pack.
     #[must_use]
     pub fn preset(mut self, pack: impl Into<String>, preset: impl Into<String>) -> Self {
-        self.presets
-            .entry(pack.into())
-            .or_default()
+        pack_entry(&mut self.packs, pack.into())
+            .presets
             .push(preset.into());
         self
     }
@@ -235,78 +193,9 @@ impl From<AddonProfile> for ClusterProfile {
             version: addon.version,
             scope: addon.scope,
             packs: addon.packs,
-            patches: addon.patches,
-            appends: addon.appends,
-            presets: addon.presets,
             ..Self::default()
         };
         profile.with_mixed_variables(addon.variables)
-    }
-}
-
-/// The order of the fields is part of stored revisions and saved plans.
-#[data]
-#[serde(deny_unknown_fields)]
-struct SerializedProfile {
-    name: Option<String>,
-    uid: Option<String>,
-    version: Option<String>,
-    scope: Option<ProfileScope>,
-    #[or_default]
-    packs: Vec<PackEntry>,
-    #[or_default]
-    variables: BTreeMap<String, String>,
-    #[or_default]
-    secret_variables: BTreeMap<String, SecretVariable>,
-}
-
-#[data(Read)]
-#[serde(deny_unknown_fields)]
-struct SerializedAddon {
-    name: String,
-    version: Option<String>,
-    scope: Option<ProfileScope>,
-    #[or_default]
-    #[read(with = read_pack_entries)]
-    packs: Vec<PackEntry>,
-    #[or_default]
-    variables: BTreeMap<String, VariableValue>,
-}
-
-/// Converts between a profile and its serialized form, in which each pack has its patch.
-macro_rules! serialized_as {
-    ($profile:ident, $serialized:ident, [$($field:ident),*]) => {
-        impl From<$serialized> for $profile {
-            fn from(profile: $serialized) -> Self {
-                let PackFields { packs, presets, patches, appends } = PackFields::from_entries(profile.packs);
-                Self { packs, presets, patches, appends, $($field: profile.$field),* }
-            }
-        }
-
-        impl From<$profile> for $serialized {
-            fn from(profile: $profile) -> Self {
-                let $profile { packs, presets, patches, appends, .. } = profile;
-                let packs = PackFields { packs, presets, patches, appends }.into_entries();
-                Self { packs, $($field: profile.$field),* }
-            }
-        }
-    };
-}
-
-serialized_as!(
-    ClusterProfile,
-    SerializedProfile,
-    [name, uid, version, scope, variables, secret_variables]
-);
-serialized_as!(
-    AddonProfile,
-    SerializedAddon,
-    [name, version, scope, variables]
-);
-
-impl Read for AddonProfile {
-    fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-        SerializedAddon::read(node, path, reader).map(Self::from)
     }
 }
 
@@ -314,7 +203,7 @@ impl Read for AddonProfile {
 impl Read for ClusterProfile {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         let mut fields = reader.fields(node, path)?;
-        let profile = SerializedProfile {
+        let profile = Self {
             name: fields.optional("name", Read::read),
             uid: fields.optional("uid", Read::read),
             version: fields.optional("version", Read::read),
@@ -340,7 +229,7 @@ impl Read for ClusterProfile {
 
         check_name_or_uid(&mut fields);
         fields.finish();
-        Some(Self::from(profile).with_mixed_variables(variables))
+        Some(profile.with_mixed_variables(variables))
     }
 }
 

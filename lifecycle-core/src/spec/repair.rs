@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::reader::{New, Read};
 use crate::prelude::*;
-use crate::{Code, Finding, Millis, Pct, ms_of};
+use crate::{Code, Finding, Millis, Pct};
 
 /// Minimum time before automatic repair repeats the same step on the same machine: 24 hours, in milliseconds.
 pub const TRIED_AGAIN_AFTER_MS: Millis = 86_400_000;
@@ -112,26 +112,6 @@ impl Repair {
     #[must_use]
     pub fn first_s(&self) -> Option<u32> {
         self.enabled_steps().map(|(_, after_s)| after_s).min()
-    }
-
-    /// Returns the step that follows those in `tried`, and its delay added to `since_ms`. Kept for backward
-    /// compatibility: repairs follow [`crate::repair::decide`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn next(
-        &self,
-        since_ms: Millis,
-        tried: &BTreeMap<RepairStep, Millis>,
-        now_ms: Millis,
-    ) -> Option<(RepairStep, Millis)> {
-        let is_fresh = |at_ms: &Millis| now_ms.saturating_sub(*at_ms) < TRIED_AGAIN_AFTER_MS;
-        let latest = tried.iter().filter(|(_, at_ms)| is_fresh(at_ms));
-        let latest = latest.map(|(step, _)| *step).max();
-        let mut left = self
-            .enabled_steps()
-            .filter(|(step, _)| Some(*step) > latest);
-        let (step, after_s) = left.next()?;
-        Some((step, since_ms.saturating_add(ms_of(after_s))))
     }
 
     /// Returns the first invalid value or conflicting combination of fields.

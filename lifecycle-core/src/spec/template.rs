@@ -93,7 +93,7 @@ impl Template {
         }
     }
 
-    /// Adds one of a pool's overrides. Without one, the pool keeps the revision that earlier releases have stored.
+    /// Adds one of a pool's overrides. Without one, the field is absent from the hash, as in stored revisions.
     pub(super) fn with_override(mut self, field: &'static str, text: Option<&str>) -> Self {
         let text = text.map(normalize_override).filter(|text| !text.is_empty());
         self.others.extend(text.map(|text| (field, text.into())));
@@ -109,7 +109,10 @@ impl Template {
 fn normalize_profile(profile: &ClusterProfile) -> ClusterProfile {
     let mut profile = profile.clone();
     for pack in &mut profile.packs {
-        pack.values = pack_values_for_revision(&pack.values);
+        pack.values = Some(pack_values_for_revision(
+            pack.values.as_deref().unwrap_or_default(),
+        ));
+        pack.omit_empty_values();
     }
     profile.packs.stable_sort_by(|a, b| a.name.cmp(&b.name));
     profile

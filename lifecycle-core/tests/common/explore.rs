@@ -390,14 +390,14 @@ fn apply_event(sim: &mut Simulation, event: &Event) {
             let mut nodes = sim.world.observed.nodes.iter_mut();
             if let Some(n) = nodes.find(|x| x.cluster == *c && x.id == *id) {
                 n.cordoned = takes;
-                n.drain = Drain {
+                n.drain = literal!(Drain {
                     by: if takes {
                         DrainBy::Operator
                     } else {
                         DrainBy::None
                     },
                     ..Drain::default()
-                };
+                });
             }
         }
         Event::Blind | Event::Sees => {
@@ -514,10 +514,9 @@ fn step_on_stale_observation(
     } else {
         execute_or_advance(sim, d, 0)?;
         for a in &d.actions {
-            view.observed.pending.push(PendingAction {
-                action: a.clone(),
-                issued_ms: view.now_ms,
-            });
+            view.observed
+                .pending
+                .push(PendingAction::new(a.clone(), view.now_ms));
         }
         view.now_ms = sim.world.now_ms;
         view.memory.clone_from(&sim.world.memory);

@@ -1,8 +1,8 @@
 //! State keys, which decide when the search treats two states as equal.
 //!
 //! A key contains everything that a decision, an invariant or the simulation can still read. States that differ only in
-//! names have the same key. Every struct is destructured, so a new field fails to compile until it is handled here.
-//! `search::the_reduction_changes_no_verdict` compares the result with the exact search, state by state.
+//! names have the same key. Every struct is destructured, and `search::state_key_handles_every_field` requires each
+//! field here. `search::the_reduction_changes_no_verdict` compares the result with the exact search, state by state.
 //!
 //! The key can safely omit:
 //! * **Timestamps** that are no longer read, and the part of an age beyond its highest threshold ("active clocks").
@@ -140,6 +140,7 @@ impl<'w> KeyBuilder<'w> {
             subnets,
             pending,
             unread,
+            ..
         } = &self.w.observed;
         unread.hash(to);
         self.capped_age(*as_of_ms, self.w.policy.observation_max_age_s)
@@ -167,12 +168,15 @@ impl<'w> KeyBuilder<'w> {
                 free_ips,
                 gateway: _,
                 reserved: _,
+                ..
             } = s;
             (id, free_ips).hash(to);
         }
         pending.len().hash(to);
         for p in pending {
-            let PendingAction { action, issued_ms } = p;
+            let PendingAction {
+                action, issued_ms, ..
+            } = p;
             self.hash_verb(action, to);
             // No action has a longer deadline.
             let most = self.w.policy.timings.deploy.deadline_s;
@@ -223,6 +227,7 @@ impl<'w> KeyBuilder<'w> {
             excluded,
             reservation,
             planned,
+            ..
         } = m;
         let mut h = DefaultHasher::new();
         let to = &mut h;
@@ -316,6 +321,7 @@ impl<'w> KeyBuilder<'w> {
             orphan_since_ms,
             tries,
             tried_ms,
+            ..
         } = k;
         let now = self.w.now_ms;
         // More failures lengthen the next quarantine and lower the machine's rank.
@@ -368,6 +374,7 @@ impl<'w> KeyBuilder<'w> {
             inplace_revision,
             drain,
             facts,
+            ..
         } = n;
         if *facts != Default::default() {
             format!("{facts:?}").hash(to);
@@ -465,6 +472,7 @@ impl<'w> KeyBuilder<'w> {
             as_of_ms,
             reachable,
             members,
+            ..
         } = view;
         let age = self.capped_age(*as_of_ms, self.w.policy.etcd_view_max_age_s);
         (cluster, age, reachable, members.len()).hash(to);
@@ -478,6 +486,7 @@ impl<'w> KeyBuilder<'w> {
                 learner,
                 healthy,
                 leader,
+                ..
             } = m;
             let node = node.as_deref().map(|n| self.node_name_rank(cluster, n));
             (
@@ -505,6 +514,7 @@ impl<'w> KeyBuilder<'w> {
             orphans: _,
             rebuilding,
             requested_ms: _,
+            ..
         } = obs;
         rebuilding.hash(to);
         (id, state, message, initialized, provisioned_ms.is_some()).hash(to);
@@ -528,6 +538,7 @@ impl<'w> KeyBuilder<'w> {
             pools,
             nodes,
             machines: _,
+            ..
         } = &self.w.memory;
         for (id, k) in clusters {
             let ClusterMemory {
@@ -535,6 +546,7 @@ impl<'w> KeyBuilder<'w> {
                 mass_failure,
                 ghosts,
                 doubted_since_ms,
+                ..
             } = k;
             doubted_since_ms.is_some().hash(to);
             (
@@ -548,6 +560,7 @@ impl<'w> KeyBuilder<'w> {
                     since_ms: _,
                     clear,
                     as_of_ms,
+                    ..
                 } = m;
                 (clear, *as_of_ms == self.w.observed.as_of_ms).hash(to);
             }
@@ -569,6 +582,7 @@ impl<'w> KeyBuilder<'w> {
                 reached,
                 last_cancel_ms,
                 rollout,
+                ..
             } = k;
             let hold_s = self.w.policy.cancel_hold_s;
             let cancelled = last_cancel_ms.map(|t| self.capped_age(t, hold_s));
@@ -589,6 +603,7 @@ impl<'w> KeyBuilder<'w> {
                     failed_machines: _,
                     failed_ms,
                     frozen_ms,
+                    ..
                 } = r;
                 (
                     revision,
@@ -613,6 +628,7 @@ impl<'w> KeyBuilder<'w> {
                 suspect_since_ms,
                 power_on_ms,
                 power_cycle_ms,
+                ..
             } = k;
             let grace_s = self.w.policy.grace_s;
             let hour = |t: &Option<Millis>| {

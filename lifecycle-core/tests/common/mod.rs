@@ -1,5 +1,8 @@
 //! Worlds that tests start from.
 #![allow(dead_code, unreachable_pub, clippy::unwrap_used)]
+#[macro_use]
+mod literal;
+
 pub mod explore;
 pub mod invariants;
 pub mod key;
@@ -66,32 +69,32 @@ pub fn add_running_cluster(w: &mut World, spec: ClusterSpec) {
             n.ready_since_ms = n.joined_ms;
             w.observed.nodes.push(n);
             if spec.control_plane.as_ref().is_some_and(|p| p.id == pool.id) {
-                members.push(EtcdMember {
+                members.push(literal!(EtcdMember {
                     member_id: format!("e-{id}"),
                     name: id.clone(),
                     node: Some(id),
                     healthy: Tri::True,
                     leader: k == pool.size,
                     ..EtcdMember::default()
-                });
+                }));
             }
         }
     }
     if !members.is_empty() {
         w.observed.etcd.insert(
             spec.id.clone(),
-            EtcdView {
+            literal!(EtcdView {
                 as_of_ms: w.now_ms,
                 reachable: true,
                 members,
-            },
+            }),
         );
     }
-    let obs = ClusterObs {
+    let obs = literal!(ClusterObs {
         initialized: true,
         provisioned_ms: Some(DAY_AGO_MS + 2_000_000),
         ..ClusterObs::default()
-    };
+    });
     w.observed.clusters.insert(spec.id.clone(), obs);
     w.desired.clusters.push(spec);
 }

@@ -184,13 +184,11 @@ pub fn kubernetes_upgrade(cp: u32, workers: u32, strategy: Strategy) -> Scope {
 
 /// Adds a subnet with `free` free addresses to the scope.
 pub fn with_free_addresses(mut scope: Scope, free: u32) -> Scope {
-    scope.world.observed.subnets.push(Subnet {
-        id: "s".into(),
-        cidr: "10.0.0.0/24".parse().unwrap(),
-        free_ips: free,
-        gateway: None,
-        reserved: Vec::new(),
-    });
+    scope
+        .world
+        .observed
+        .subnets
+        .push(Subnet::new("s", "10.0.0.0/24".parse().unwrap(), free));
     for c in &mut scope.world.desired.clusters {
         c.network.subnet = Some("s".into());
     }
@@ -292,12 +290,12 @@ pub fn drained_voter_and_learner() -> Scope {
     let w = &mut scope.world;
     add_node(w, "cp-4", false);
     w.observed.nodes[0].cordoned = true;
-    w.observed.nodes[0].drain = Drain {
+    w.observed.nodes[0].drain = literal!(Drain {
         by: DrainBy::Engine,
         state: DrainState::Done,
         started_ms: Some(T0 - 60_000),
         ..Drain::default()
-    };
+    });
     scope.name = "CP3 contract, a drain beside a learner".to_owned();
     scope
 }
@@ -322,12 +320,12 @@ fn add_node(w: &mut World, id: &str, joined: bool) {
     n.joined_ms = joined.then_some(T0 - 40_000);
     w.observed.nodes.push(n);
     let view = w.observed.etcd.get_mut("c").unwrap();
-    view.members.push(EtcdMember {
+    view.members.push(literal!(EtcdMember {
         member_id: format!("e-{id}"),
         name: id.to_owned(),
         node: Some(id.to_owned()),
         learner: !joined,
         healthy: Tri::True,
         ..EtcdMember::default()
-    });
+    }));
 }

@@ -111,14 +111,14 @@ pub fn add_etcd_member(w: &mut World, cluster: &str, node: &str, learner: bool, 
         .nodes
         .iter()
         .any(|n| n.cluster == cluster && n.id == node);
-    view.members.push(EtcdMember {
+    view.members.push(literal!(EtcdMember {
         member_id: format!("e-{node}"),
         name: node.to_owned(),
         node: there.then(|| node.to_owned()),
         learner,
         healthy,
         ..EtcdMember::default()
-    });
+    }));
 }
 
 pub fn node_mut<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node {
@@ -133,13 +133,13 @@ pub fn node_mut<'w>(w: &'w mut World, cluster: &str, node: &str) -> &'w mut Node
 pub fn set_drain_state(w: &mut World, cluster: &str, node: &str, state: DrainState) {
     let n = node_mut(w, cluster, node);
     n.cordoned = true;
-    n.drain = Drain {
+    n.drain = literal!(Drain {
         by: DrainBy::Engine,
         state,
         started_ms: Some(T0 - 60_000),
         pods_left: u32::from(state != DrainState::Done),
         ..Drain::default()
-    };
+    });
 }
 
 /// Removes a node and its machine.

@@ -72,11 +72,7 @@ fn spec_cannot_set_request_only_fields() {
         ] {
             *at = Some(7);
         }
-        spec.force_delete = Some(ForceDelete {
-            requested_ms: 7,
-            actor_role: Role::Other,
-            reason: String::new(),
-        });
+        spec.force_delete = Some(ForceDelete::new(7, Role::Other, String::new()));
         spec.confirmed_off.insert("cp-1".to_owned());
         spec.reuses_name = true;
         spec
@@ -324,10 +320,10 @@ fn pausing_and_resuming() {
     let world = running_world();
     let paused = expect_admission(&world, &Request::Pause { id: "c1".into() }).desired;
     assert!(paused.clusters[0].paused);
-    let mut world = World {
+    let mut world = literal!(World {
         desired: paused,
         ..world
-    };
+    });
     let resumed = expect_admission(
         &world,
         &Request::Resume {

@@ -368,11 +368,11 @@ fn published_cost(case: &Case) -> RolloutCost {
 #[test]
 fn engine_rollout_costs_no_more_than_cluster_api() {
     let by = |w: &World, planner| {
-        let options = PreviewOptions {
+        let options = literal!(PreviewOptions {
             planner: Some(planner),
             alternatives: false,
             ..PreviewOptions::default()
-        };
+        });
         let plan = preview(w, None, &options);
         assert!(plan.feasible, "{plan}");
         plan
@@ -470,10 +470,9 @@ fn machine_with_pending_release_counts_until_release_starts() {
         .find(|a| matches!(a.verb, Verb::Release { .. }))
         .unwrap();
     assert_eq!(release.id, "c/w/w-1/release");
-    w.observed.pending.push(PendingAction {
-        action: release,
-        issued_ms: common::T0,
-    });
+    w.observed
+        .pending
+        .push(PendingAction::new(release, common::T0));
     assert_eq!(first_action_ids(&w), [""; 0], "four are there still");
 }
 
@@ -486,10 +485,10 @@ fn estimate_includes_the_pause_after_each_new_node_that_an_old_one_follows() {
             pool.node_repave_interval_s = interval_s;
             add_running_cluster(&mut w, ClusterSpec::new("c").worker(pool));
             common::pool_mut(&mut w, "c", "w").revision = "r2".into();
-            let options = PreviewOptions {
+            let options = literal!(PreviewOptions {
                 planner: Some(Planner::ClusterApi),
                 ..PreviewOptions::default()
-            };
+            });
             preview(&w, None, &options).duration_p50_s
         });
         assert_eq!(with - without, pauses * 1800, "{strategy:?}");

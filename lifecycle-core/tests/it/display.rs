@@ -23,21 +23,15 @@ fn rollout_world(free: u32) -> World {
 }
 
 fn network_with_pod_cidr(cidr: &str) -> NetSpec {
-    NetSpec {
+    literal!(NetSpec {
         subnet: Some("s1".into()),
         pod_cidr: cidr.parse().ok(),
         ..NetSpec::default()
-    }
+    })
 }
 
 fn subnet(free_ips: u32) -> Subnet {
-    Subnet {
-        id: "s1".into(),
-        cidr: "10.10.0.0/24".parse().unwrap(),
-        free_ips,
-        gateway: None,
-        reserved: Vec::new(),
-    }
+    Subnet::new("s1", "10.10.0.0/24".parse().unwrap(), free_ips)
 }
 
 #[test]
@@ -132,28 +126,28 @@ fn findings() {
     let mut spec = cluster_spec("c1").network(network_with_pod_cidr("10.96.3.0/16"));
     spec.workers[0].id = "cp".into();
     spec.control_plane.as_mut().unwrap().size = 4;
-    let found = validate(&Desired {
+    let found = validate(&literal!(Desired {
         clusters: vec![spec],
         ..Desired::default()
-    });
+    }));
     let lines: Vec<String> = found.iter().map(ToString::to_string).collect();
     assert_snapshot!(lines.join("\n"));
 }
 
 #[test]
 fn an_address_plan() {
-    let desired = Desired {
+    let desired = literal!(Desired {
         clusters: vec![
             cluster_spec("c1").network(network_with_pod_cidr("10.10.0.128/25")),
             cluster_spec("cluster-2").network(network_with_pod_cidr("10.244.0.0/16")),
         ],
         ..Desired::default()
-    };
-    assert_snapshot!(plan_network(&NetworkInput {
+    });
+    assert_snapshot!(plan_network(&literal!(NetworkInput {
         desired,
         subnets: vec![subnet(12)],
         ..NetworkInput::default()
-    }));
+    })));
 }
 
 #[test]

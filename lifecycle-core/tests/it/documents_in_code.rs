@@ -31,7 +31,9 @@ fn built_cluster_document_matches_json() {
     .cluster_profile(
         ClusterProfile::new()
             .name("maas-infra")
-            .packs([PackOverride::new("cni-calico", "mtu: 9000\n").tag("3.30.2")]),
+            .packs([PackOverride::new("cni-calico")
+                .values("mtu: 9000\n")
+                .tag("3.30.2")]),
     )
     .cloud_account(CloudAccount::new("maas", "gateway"))
     .network(NetworkDocument::new().pod_cidr("10.20.0.0/16".parse().unwrap()))

@@ -1,6 +1,6 @@
 //! Random fleets with random requests and faults. The invariants must hold at every step, and the fleet must converge
 //! in time once the faults stop. `make test` runs fixed cases. `PROVE=1` runs many more, from the seed in
-//! `PROPTEST_RNG_SEED` or else from a new one.
+//! `PROPTEST_RNG_SEED`.
 #![allow(clippy::unwrap_used, unreachable_pub)]
 
 mod event;

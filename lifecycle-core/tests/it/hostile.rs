@@ -157,11 +157,10 @@ fn arbitrary_pool() -> impl Strategy<Value = PoolSpec> {
                 pool.approved_k8s_version,
                 pool.labels,
             ) = (rest.1, rest.2.map(Into::into), rest.3, rest.4);
-            pool.taints = vec![Taint {
-                key: id,
+            pool.taints = vec![literal!(Taint {
                 value: Some(String::new()),
-                effect: "NoExecute".into(),
-            }];
+                ..Taint::new(id, "", "NoExecute")
+            })];
             pool.erase = if pool.skip_update {
                 Erase::Secure
             } else {
@@ -183,13 +182,15 @@ fn arbitrary_network() -> impl Strategy<Value = NetSpec> {
         any::<bool>(),
     )
         .prop_map(
-            |(subnet, vip, pod_cidr, service_cidr, node_mask, routable_pods)| NetSpec {
-                subnet,
-                vip,
-                pod_cidr,
-                service_cidr,
-                node_mask,
-                routable_pods,
+            |(subnet, vip, pod_cidr, service_cidr, node_mask, routable_pods)| {
+                literal!(NetSpec {
+                    subnet,
+                    vip,
+                    pod_cidr,
+                    service_cidr,
+                    node_mask,
+                    routable_pods,
+                })
             },
         )
 }
@@ -230,11 +231,9 @@ fn arbitrary_cluster() -> impl Strategy<Value = ClusterSpec> {
                     spec.delete_requested_ms,
                     spec.abort_requested_ms,
                 ) = (stamps.0, stamps.1, stamps.2);
-                spec.force_delete = stamps.3.map(|requested_ms| ForceDelete {
-                    requested_ms,
-                    actor_role: Role::Other,
-                    reason: String::new(),
-                });
+                spec.force_delete = stamps
+                    .3
+                    .map(|requested_ms| ForceDelete::new(requested_ms, Role::Other, String::new()));
                 (spec.managed_by, spec.etcd, spec.repave, spec.priority) = kinds;
                 spec
             },
@@ -242,14 +241,15 @@ fn arbitrary_cluster() -> impl Strategy<Value = ClusterSpec> {
 }
 
 fn arbitrary_gateway() -> impl Strategy<Value = PcgSpec> {
-    (arbitrary_cluster(), arbitrary_pool()).prop_map(|(c, pool)| PcgSpec {
-        id: c.id,
-        managed_by: c.managed_by,
-        requested_ms: c.requested_ms,
-        pool,
-        network: c.network,
-        delete_requested_ms: c.delete_requested_ms,
-        reuses_name: c.reuses_name,
+    (arbitrary_cluster(), arbitrary_pool()).prop_map(|(c, pool)| {
+        literal!(PcgSpec {
+            managed_by: c.managed_by,
+            requested_ms: c.requested_ms,
+            network: c.network,
+            delete_requested_ms: c.delete_requested_ms,
+            reuses_name: c.reuses_name,
+            ..PcgSpec::new(c.id, pool)
+        })
     })
 }
 
@@ -334,22 +334,26 @@ fn arbitrary_world() -> impl Strategy<Value = World> {
         select(vec![Tri::True, Tri::False, Tri::Unknown]),
         any::<bool>(),
     )
-        .prop_map(|(member_id, node, healthy, learner)| EtcdMember {
-            member_id,
-            node: Some(node),
-            healthy,
-            learner,
-            ..EtcdMember::default()
+        .prop_map(|(member_id, node, healthy, learner)| {
+            literal!(EtcdMember {
+                member_id,
+                node: Some(node),
+                healthy,
+                learner,
+                ..EtcdMember::default()
+            })
         });
     let etcd = (
         arbitrary_time(),
         any::<bool>(),
         prop::collection::vec(member, 0..4),
     )
-        .prop_map(|(as_of_ms, reachable, members)| EtcdView {
-            as_of_ms,
-            reachable,
-            members,
+        .prop_map(|(as_of_ms, reachable, members)| {
+            literal!(EtcdView {
+                as_of_ms,
+                reachable,
+                members,
+            })
         });
     let state = prop::option::of(
         select(vec!["deleted", "Deleting", "Running", "Error", "?"]).prop_map(str::to_owned),
@@ -363,14 +367,14 @@ fn arbitrary_world() -> impl Strategy<Value = World> {
     )
         .prop_map(
             |(state, initialized, provisioned_ms, deletion_started_ms, abort_started_ms)| {
-                ClusterObs {
+                literal!(ClusterObs {
                     state,
                     initialized,
                     provisioned_ms,
                     deletion_started_ms,
                     abort_started_ms,
                     ..ClusterObs::default()
-                }
+                })
             },
         );
     let subnets =
@@ -392,20 +396,20 @@ fn arbitrary_world() -> impl Strategy<Value = World> {
     );
     (desired, observed, clocks).prop_map(|((clusters, pcgs, n), observed, clocks)| {
         let mut world = World::new(clocks.0);
-        world.desired = Desired {
+        world.desired = literal!(Desired {
             schema_version: n,
             pcgs,
             clusters,
             ..Desired::default()
-        };
+        });
         world.observed.as_of_ms = clocks.1;
         world.memory.clock_hwm_ms = clocks.2;
         world.memory.clusters.insert(
             "c1".into(),
-            ClusterMemory {
+            literal!(ClusterMemory {
                 terminating_since_ms: clocks.3,
                 ..ClusterMemory::default()
-            },
+            }),
         );
         world.policy.max_pools_rolling = clocks.4;
         world.policy.observation_max_age_s = clocks.4;
@@ -418,23 +422,17 @@ fn arbitrary_world() -> impl Strategy<Value = World> {
             .map(|(id, (state, healthy))| {
                 (
                     id,
-                    PcgObs {
+                    literal!(PcgObs {
                         state,
                         healthy,
                         size: n,
                         version: None,
-                    },
+                    }),
                 )
             })
             .collect();
         let subnet = |(id, cidr, free_ips): (String, Option<ipnet::IpNet>, u32)| {
-            cidr.map(|cidr| Subnet {
-                id,
-                cidr,
-                free_ips,
-                gateway: None,
-                reserved: Vec::new(),
-            })
+            cidr.map(|cidr| Subnet::new(id, cidr, free_ips))
         };
         o.subnets = observed.5.into_iter().filter_map(subnet).collect();
         world
@@ -481,7 +479,7 @@ fn retarget_request(mut request: Request, world: &World) -> Request {
         (Request::Update { cluster }, Some(id)) => {
             let mut spec = world.desired.clusters[0].clone();
             (spec.workers, spec.repave) = (cluster.workers.clone(), cluster.repave);
-            **cluster = ClusterSpec { id, ..spec };
+            **cluster = literal!(ClusterSpec { id, ..spec });
         }
         (
             Request::Delete { id: place, .. }
@@ -528,7 +526,7 @@ proptest! {
         for finding in validate(&world.desired) {
             prop_assert!(!finding.message.is_empty() && !finding.hint.is_empty(), "{finding:?}");
         }
-        let input = NetworkInput { desired: world.desired.clone(), subnets: world.observed.subnets.clone(), policy: world.policy.clone() };
+        let input = literal!(NetworkInput { desired: world.desired.clone(), subnets: world.observed.subnets.clone(), policy: world.policy.clone() });
         for finding in plan_network(&input).findings {
             prop_assert!(!finding.hint.is_empty(), "{finding:?}");
         }

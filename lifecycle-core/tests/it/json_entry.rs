@@ -48,11 +48,11 @@ pub fn call_all_entry_points(world: &[u8], request: &[u8]) {
         for e in &decision.explain {
             assert!(!e.message.is_empty() && !e.rule.is_empty(), "{e:?}");
         }
-        let options = PreviewOptions {
+        let options = literal!(PreviewOptions {
             planner: Some(planner),
             max_steps: MAX_PREVIEW_STEPS,
             alternatives: false,
-        };
+        });
         let plan: Plan = preview(&world, request.as_ref(), &options);
         assert_round_trip(&plan);
         assert!(plan.feasible || !plan.blockers.is_empty(), "{plan}");
@@ -71,11 +71,11 @@ pub fn call_all_entry_points(world: &[u8], request: &[u8]) {
         );
         assert_round_trip(&refusal);
     }
-    check_network_plan(&NetworkInput {
+    check_network_plan(&literal!(NetworkInput {
         desired: world.desired,
         subnets: world.observed.subnets,
         policy: world.policy,
-    });
+    }));
 }
 
 fn check_network_plan(input: &NetworkInput) {

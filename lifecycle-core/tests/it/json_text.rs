@@ -2,8 +2,8 @@
 #![allow(clippy::unwrap_used)]
 
 use lifecycle_core::{
-    Code, Desired, NetworkInput, PreviewOptions, Refusal, Request, World, admit_json, decide_json,
-    plan_network_json, preview_json, read_json, unknown_field, validate_json,
+    Code, Desired, PreviewOptions, Refusal, Request, World, decide_from_text, read_json,
+    unknown_field,
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -186,36 +186,14 @@ fn invalid_value_error_has_code_and_path() {
 }
 
 #[test]
-fn json_functions_return_canonical_json_or_a_refusal() {
-    let whole = world_json().to_string();
-    let desired = world_json()["desired"].to_string();
-    let input = json!({"desired": world_json()["desired"]}).to_string();
-    let pause = r#"{"kind": "pause", "id": "c1"}"#;
-    for text in [
-        validate_json(&desired),
-        admit_json(pause, &whole),
-        decide_json(&whole),
-        preview_json(&whole, Some(pause), Some(r#"{"alternatives": false}"#)),
-        preview_json(&whole, None, None),
-        plan_network_json(&input),
-    ] {
-        let text = text.unwrap();
-        let value: Value = serde_json::from_str(&text).unwrap();
-        assert_eq!(value.to_string(), text);
-    }
-    let read = |text| serde_json::from_str::<NetworkInput>(text).unwrap();
+fn decision_from_text_is_canonical_json_or_a_refusal() {
+    let world = world_json().to_string();
+    let decision = lifecycle_core::decide(&read_json(&world).unwrap());
     assert_eq!(
-        plan_network_json(&input).unwrap(),
-        lifecycle_core::canonical_json(&lifecycle_core::plan_network(&read(&input))).unwrap()
+        decide_from_text(&world).unwrap(),
+        lifecycle_core::canonical_json(&decision).unwrap()
     );
-    let unknown = r#"{"kind": "pause", "id": "c9"}"#;
-    assert_eq!(
-        admit_json(unknown, &whole).unwrap_err().code,
-        Code::NotFound
-    );
-    let bogus = r#"{"kind": "pause", "id": "c1", "because": ""}"#;
-    assert_eq!(
-        preview_json(&whole, Some(bogus), None).unwrap_err().code,
-        Code::UnknownField
-    );
+
+    let refusal = decide_from_text(r#"{"now_ms": 1, "desired": {"partition": 3}}"#).unwrap_err();
+    assert_eq!(refusal.code, Code::Unsupported);
 }

@@ -43,7 +43,7 @@ prop_compose! {
     ) -> (PoolSpec, PoolSpec) {
         let pool = PoolSpec::worker(name, size).revision("r1").strategy(strategy).max_parallel(max_parallel);
         let pool = pool.azs(["a", "b", "c"].into_iter().take(zones));
-        (pool.clone(), PoolSpec { size: to.unwrap_or(size), ..pool.revision(revision) })
+        (pool.clone(), literal!(PoolSpec { size: to.unwrap_or(size), ..pool.revision(revision) }))
     }
 }
 
@@ -65,7 +65,7 @@ proptest! {
             pool.id = format!("p{}-{}", index * 3 % 7, pool.id);
         }
         let update_order = Vec::from_iter(is_ordered.then(|| after[1].id.clone()));
-        let cluster = ClusterSpec { workers: before, update_order, ..ClusterSpec::new("lab") };
+        let cluster = literal!(ClusterSpec { workers: before, update_order, ..ClusterSpec::new("lab") });
         let mut world = running_world(&cluster).spare_machines(spare_machines).build().unwrap();
         world.desired.clusters[0].workers = after;
         world.policy.max_pools_rolling = max_pools_rolling;
@@ -73,7 +73,7 @@ proptest! {
         if let Some(index) = locked {
             world.observed.machines[index].locked = true;
         }
-        let plan = preview(&world, None, &PreviewOptions { alternatives: false, ..PreviewOptions::default() });
+        let plan = preview(&world, None, &literal!(PreviewOptions { alternatives: false, ..PreviewOptions::default() }));
         let expected = simulate_complete_world(&world);
         prop_assert_eq!(plan.feasible, expected.is_some());
         if let Some(expected) = expected {
@@ -108,7 +108,7 @@ proptest! {
             }
         }
         let control_plane = control_plane.map(|size| PoolSpec::control_plane("cp", size));
-        let cluster = ClusterSpec { workers: before, control_plane, ..ClusterSpec::new("lab") };
+        let cluster = literal!(ClusterSpec { workers: before, control_plane, ..ClusterSpec::new("lab") });
         let mut world = running_world(&cluster).spare_machines(spare_machines).build().unwrap();
         let desired = &mut world.desired.clusters[0];
         desired.workers = after;
@@ -122,7 +122,7 @@ proptest! {
             let mut spare = world.observed.machines[0].clone();
             (spare.system_id, spare.status, spare.owner) = ("one-more".to_owned(), MachineStatus::Ready, None);
             world.observed.machines.push(spare);
-            let plan = preview(&world, None, &PreviewOptions { alternatives: false, ..PreviewOptions::default() });
+            let plan = preview(&world, None, &literal!(PreviewOptions { alternatives: false, ..PreviewOptions::default() }));
             prop_assert_eq!(
                 (reported.feasible, reported.duration_p50_s, &reported.peak_machines, &reported.min_available),
                 (plan.feasible, plan.duration_p50_s, &plan.peak_machines, &plan.min_available)
@@ -138,10 +138,10 @@ fn rollout_that_never_lacks_a_machine_is_not_simulated_again_with_one_more() {
     world.desired.clusters[0].workers[0].revision = "new".to_owned();
     let [without, with] = [false, true].map(|alternatives| {
         let decisions = std::cell::Cell::new(0);
-        let options = PreviewOptions {
+        let options = literal!(PreviewOptions {
             alternatives,
             ..PreviewOptions::default()
-        };
+        });
         let plan = preview_cancellable(&world, None, &options, &|| {
             decisions.set(decisions.get() + 1);
             false

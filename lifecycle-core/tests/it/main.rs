@@ -4,10 +4,12 @@
 
 extern crate alloc;
 
-mod admit;
-mod cluster_api;
+#[macro_use]
 #[path = "../common/mod.rs"]
 mod common;
+
+mod admit;
+mod cluster_api;
 mod display;
 mod documents;
 mod documents_in_code;

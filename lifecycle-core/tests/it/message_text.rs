@@ -16,12 +16,12 @@ fn two_matching_machines() -> (World, ClusterSpec) {
         .map(|(id, cpu)| Machine::ready(id, "z1", cpu, 16_384, 500))
         .into();
     world.observed.machines[3].resource_pool = "other".into();
-    let pool = PoolSpec {
+    let pool = literal!(PoolSpec {
         min_cpu: 4,
         min_mem_mib: 8192,
         min_disk_gb: 100,
         ..PoolSpec::control_plane("cp", 3)
-    };
+    });
     (world, ClusterSpec::new("edge").control_plane(pool))
 }
 

@@ -13,35 +13,29 @@ fn parse_cidr(text: &str) -> IpNet {
 }
 
 fn subnet(id: &str, cidr: &str, free_ips: u32) -> Subnet {
-    Subnet {
-        id: id.into(),
-        cidr: parse_cidr(cidr),
-        free_ips,
-        gateway: None,
-        reserved: Vec::new(),
-    }
+    Subnet::new(id, parse_cidr(cidr), free_ips)
 }
 
 fn cluster_spec(id: &str, control_plane: u32, workers: &[u32]) -> ClusterSpec {
     let spec = ClusterSpec::new(id).control_plane(PoolSpec::control_plane("cp", control_plane));
-    let spec = spec.network(NetSpec {
+    let spec = spec.network(literal!(NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
-    });
+    }));
     workers.iter().enumerate().fold(spec, |spec, (i, size)| {
         spec.worker(PoolSpec::worker(format!("w{i}"), *size))
     })
 }
 
 fn plan_addresses(clusters: Vec<ClusterSpec>, subnets: Vec<Subnet>, policy: Policy) -> NetworkPlan {
-    plan_network(&NetworkInput {
-        desired: Desired {
+    plan_network(&literal!(NetworkInput {
+        desired: literal!(Desired {
             clusters,
             ..Desired::default()
-        },
+        }),
         subnets,
         policy,
-    })
+    }))
 }
 
 fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
@@ -49,7 +43,7 @@ fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
 }
 
 fn address_counts(steady: u32, peak: u32) -> NetworkOwner {
-    NetworkOwner { steady, peak }
+    literal!(NetworkOwner { steady, peak })
 }
 
 #[test]
@@ -93,13 +87,17 @@ fn peak_address_count_depends_on_strategy_and_policy() {
         change(&mut spec);
         plan_addresses(vec![spec], Vec::new(), policy).owners["c1"].peak
     };
-    let two_pools = || Policy {
-        max_pools_rolling: 2,
-        ..Policy::default()
+    let two_pools = || {
+        literal!(Policy {
+            max_pools_rolling: 2,
+            ..Policy::default()
+        })
     };
-    let held = || Policy {
-        lease_held_while_returning: true,
-        ..Policy::default()
+    let held = || {
+        literal!(Policy {
+            lease_held_while_returning: true,
+            ..Policy::default()
+        })
     };
     assert_eq!(peak(&|_| (), Policy::default()), 18 + 1);
     assert_eq!(peak(&|_| (), two_pools()), 18 + 2);
@@ -141,15 +139,15 @@ fn peak_address_count_depends_on_strategy_and_policy() {
 #[test]
 fn address_plan_covers_gateways_and_machines_without_kubernetes() {
     let gateway = |id: &str, size| PcgSpec::new(id, PoolSpec::control_plane("gw", size));
-    let desired = Desired {
+    let desired = literal!(Desired {
         pcgs: vec![gateway("g1", 1), gateway("g3", 3)],
         clusters: vec![ClusterSpec::new("m").worker(PoolSpec::worker("w", 4))],
         ..Desired::default()
-    };
-    let plan = plan_network(&NetworkInput {
+    });
+    let plan = plan_network(&literal!(NetworkInput {
         desired,
         ..NetworkInput::default()
-    });
+    }));
     assert_eq!(
         (plan.owners["g1"], plan.owners["g3"], plan.owners["m"]),
         (
@@ -254,7 +252,7 @@ fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
     };
     let mut gateway = PcgSpec::new("g1", PoolSpec::control_plane("gw", 1));
     gateway.network.vip = "10.10.0.9".parse().ok();
-    let desired = Desired {
+    let desired = literal!(Desired {
         pcgs: vec![gateway],
         clusters: vec![
             with_vip("c1", "10.10.0.9"),
@@ -262,7 +260,7 @@ fn an_endpoint_address_belongs_to_one_cluster_or_gateway() {
             with_vip("c3", "10.10.0.9"),
         ],
         ..Desired::default()
-    };
+    });
     let findings = validate(&desired);
     let said: Vec<(&str, &str)> = findings.iter().map(|f| (&*f.path, &*f.message)).collect();
     assert_eq!(
@@ -309,10 +307,10 @@ fn findings_have_numeric_arguments_and_correct_plurals() {
         "not enough IP addresses in subnet \"s1\" for \"c1\": need 2, short by 1"
     );
     let machines = ClusterSpec::new("m").worker(PoolSpec::worker("w", 1));
-    let machines = machines.network(NetSpec {
+    let machines = machines.network(literal!(NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
-    });
+    }));
     let none = plan_addresses(
         vec![machines],
         vec![subnet("s1", "10.10.0.0/24", 0)],

@@ -77,16 +77,18 @@ fn new_version_with_the_same_revision_warns_and_replaces_nothing() {
 
 #[test]
 fn only_an_explicit_approval_ends_a_rejection() {
-    let after = |world: &World, request| World {
-        desired: admit(&request, world).unwrap().desired,
-        ..world.clone()
+    let after = |world: &World, request| {
+        literal!(World {
+            desired: admit(&request, world).unwrap().desired,
+            ..world.clone()
+        })
     };
     let repave = |world: &World| world.desired.clusters[0].repave;
     let propose = |size| {
-        Request::update(ClusterSpec {
+        Request::update(literal!(ClusterSpec {
             repave: Repave::Pending,
             ..cluster("r2", size)
-        })
+        }))
     };
     let world = running_world(&cluster("r1", 3))
         .spare_machines(3)
@@ -106,10 +108,10 @@ fn only_an_explicit_approval_ends_a_rejection() {
         );
     }
 
-    let edited = ClusterSpec {
+    let edited = literal!(ClusterSpec {
         repave: Repave::Approved,
         ..world.desired.clusters[0].clone()
-    };
+    });
     assert_eq!(
         repave(&after(&world, Request::update(edited))),
         Repave::Approved

@@ -11,10 +11,10 @@ use lifecycle_core::{
 const BOTH_PLANNERS: [Planner; 2] = [Planner::Engine, Planner::ClusterApi];
 
 fn preview_with_planner(w: &World, request: &Request, planner: Planner) -> Plan {
-    let options = PreviewOptions {
+    let options = literal!(PreviewOptions {
         planner: Some(planner),
         ..PreviewOptions::default()
-    };
+    });
     let plan = preview(w, Some(request), &options);
     assert_eq!(plan.planner, planner);
     plan
@@ -334,10 +334,10 @@ fn a_pool_without_a_spare_may_wait_for_disks_to_be_erased() {
         let mut w = world_with_spares(free);
         add_running_cluster(&mut w, cluster_spec().managed_by_palette());
         let workers = PoolSpec::worker("w", 2).revision("next");
-        let target = ClusterSpec {
+        let target = literal!(ClusterSpec {
             workers: vec![workers.strategy(Strategy::ContractFirst)],
             ..w.desired.clusters[0].clone()
-        };
+        });
         let plan = preview_with_planner(&w, &Request::update(target), Planner::ClusterApi);
         assert_eq!(count_actions(&plan, "release"), 2, "{plan}");
         plan.duration_p90_s

@@ -531,3 +531,28 @@ fn stateright_finds_the_same_number_of_states() {
         ));
     }
 }
+
+/// The patterns of the key end with `..`, so the compiler does not notice a new field.
+#[test]
+fn state_key_handles_every_field() {
+    let schema: serde_json::Value =
+        serde_json::from_str(include_str!("../../schemas/world.json")).unwrap();
+    let key = include_str!("../common/key.rs");
+
+    let mut structs = 0;
+    for (name, definition) in schema["$defs"].as_object().unwrap() {
+        let Some((_, rest)) = key.split_once(&format!("let {name} {{")) else {
+            continue;
+        };
+        let (pattern, _) = rest.split_once("} = ").unwrap();
+        let words: Vec<&str> = pattern.split([' ', '\n', ',', ':']).collect();
+        for field in definition["properties"].as_object().unwrap().keys() {
+            assert!(
+                words.contains(&field.as_str()),
+                "the key ignores {name}::{field}"
+            );
+        }
+        structs += 1;
+    }
+    assert!(structs >= 15, "{structs}");
+}

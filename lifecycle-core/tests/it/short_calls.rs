@@ -25,7 +25,7 @@ proptest! {
         let options = options.spare_machines(spare_machines).max_parallel(max_parallel);
         let cluster = |size, revision| {
             let pool = PoolSpec::worker("workers", size).revision(revision).strategy(strategy).max_parallel(max_parallel);
-            ClusterSpec { managed_by: backend, ..ClusterSpec::new("example").worker(pool) }
+            literal!(ClusterSpec { managed_by: backend, ..ClusterSpec::new("example").worker(pool) })
         };
         let (mut plan, target) = match to {
             Some(to) => (plan_resize(size, to, &options).unwrap(), cluster(to, "r1")),

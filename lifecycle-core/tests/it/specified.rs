@@ -79,12 +79,12 @@ fn r3_1_invalid_spec_cancels_drains() {
     add_running_cluster(&mut w, worker_cluster(3));
     pool_mut(&mut w, "c", "w").revision = "r2".into();
     pool_mut(&mut w, "c", "w").max_parallel = 0;
-    node_mut(&mut w, "w-1").drain = Drain {
+    node_mut(&mut w, "w-1").drain = literal!(Drain {
         by: DrainBy::Engine,
         state: DrainState::Done,
         started_ms: Some(T0 - 60_000),
         ..Drain::default()
-    };
+    });
     assert_eq!(
         action_ids_with_verb(&decide(&w), "cancel_drain"),
         ["c/w/w-1/cancel_drain"]

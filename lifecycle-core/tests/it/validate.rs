@@ -19,10 +19,10 @@ fn gateway_spec(size: u32) -> PcgSpec {
 fn validate_changed(change: impl FnOnce(&mut ClusterSpec)) -> Vec<Finding> {
     let mut spec = valid_cluster();
     change(&mut spec);
-    validate(&Desired {
+    validate(&literal!(Desired {
         clusters: vec![spec],
         ..Desired::default()
-    })
+    }))
 }
 
 fn codes_and_paths(findings: &[Finding]) -> Vec<(Code, &str)> {
@@ -54,10 +54,10 @@ fn custom_strategy(max_surge: Pct, max_unavailable: Pct) -> Strategy {
 fn valid_cluster_and_gateway_have_no_findings() {
     assert_eq!(validate_changed(|_| ()), []);
     assert_eq!(
-        validate(&Desired {
+        validate(&literal!(Desired {
             pcgs: vec![gateway_spec(1)],
             ..Desired::default()
-        }),
+        })),
         []
     );
     assert_eq!(validate(&Desired::default()), []);
@@ -269,11 +269,7 @@ fn each_error_has_its_code_and_path() {
 }
 
 fn taint(key: &str, effect: &str) -> Taint {
-    Taint {
-        key: key.into(),
-        value: None,
-        effect: effect.into(),
-    }
+    Taint::new(key, "", effect)
 }
 
 fn set_k8s_versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker: (u32, u32, u32)) {
@@ -289,11 +285,11 @@ fn set_k8s_versions(c: &mut ClusterSpec, control_plane: (u32, u32, u32), worker:
 fn clusters_and_gateways_share_one_namespace() {
     let mut other = valid_cluster();
     other.id = "g1".into();
-    let desired = Desired {
+    let desired = literal!(Desired {
         pcgs: vec![gateway_spec(1)],
         clusters: vec![other.clone(), other],
         ..Desired::default()
-    };
+    });
     assert_eq!(
         codes_and_paths(&validate(&desired)),
         [
@@ -306,10 +302,10 @@ fn clusters_and_gateways_share_one_namespace() {
 #[test]
 fn gateways_have_one_or_three_nodes() {
     for size in [0, 2, 4, 5, 7] {
-        let findings = validate(&Desired {
+        let findings = validate(&literal!(Desired {
             pcgs: vec![gateway_spec(size)],
             ..Desired::default()
-        });
+        }));
         assert_eq!(
             codes_and_paths(&findings),
             [(Code::PcgSize, "/pcgs/0/pool/size")],
@@ -319,20 +315,20 @@ fn gateways_have_one_or_three_nodes() {
     let mut contracting = gateway_spec(1);
     contracting.pool.strategy = Strategy::ContractFirst;
     assert_eq!(
-        codes_and_paths(&validate(&Desired {
+        codes_and_paths(&validate(&literal!(Desired {
             pcgs: vec![contracting],
             ..Desired::default()
-        })),
+        }))),
         [(Code::CpContractSingle, "/pcgs/0/pool/strategy")]
     );
 }
 
 #[test]
 fn schema_version_and_global_limits_are_checked() {
-    let desired = Desired {
+    let desired = literal!(Desired {
         schema_version: 2,
         ..Desired::default()
-    };
+    });
     assert_eq!(
         codes_and_paths(&validate(&desired)),
         [(Code::Unsupported, "/schema_version")]
@@ -368,7 +364,7 @@ fn ranges_are_validated_without_maas() {
 
 #[test]
 fn findings_come_in_the_order_of_the_document_each_time() {
-    let desired = Desired {
+    let desired = literal!(Desired {
         clusters: (0..3)
             .map(|k| {
                 ClusterSpec::new(format!("c{k}"))
@@ -377,7 +373,7 @@ fn findings_come_in_the_order_of_the_document_each_time() {
             })
             .collect(),
         ..Desired::default()
-    };
+    });
     let findings = validate(&desired);
     assert_eq!(findings, validate(&desired));
     let places: Vec<&str> = findings.iter().map(|f| f.path.as_str()).collect();

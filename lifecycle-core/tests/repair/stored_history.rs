@@ -1,4 +1,4 @@
-//! Decisions that depend on a stored incident: the format of earlier releases, and the 24-hour history.
+//! Decisions that depend on a stored incident: an incident without its newer fields, and the 24-hour history.
 
 use lifecycle_core::repair::{
     Action, Blocker, Incident, Label, Machine, MachineDecision, Policy, Pool, Step, decide,

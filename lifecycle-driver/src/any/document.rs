@@ -1,8 +1,8 @@
 //! Documents of any kind: detection, parsing and conversion to the typed documents.
 
 use lifecycle_core::ManagedBy;
+use lifecycle_core::spec;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
 use sdk_transport::Error;
 use sdk_transport::text::into_one_line;
 use serde::{Deserialize, Serialize};
@@ -10,10 +10,10 @@ use serde_json::Value;
 
 use crate::document::pack_files::with_inline_values;
 use crate::document::{
-    GatewayFile, cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster,
+    GatewayDocument, cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster,
     read_checked_gateway, read_checked_pools, read_checked_profile, read_tree, split_documents,
 };
-use crate::{ClusterFile, PoolsFile, Problem, ProfileFile};
+use crate::{ClusterDocument, PoolsDocument, Problem, ProfileDocument};
 
 /// Defines the document kinds. Each entry has a type, a name for messages, a parser for text and one for JSON values.
 macro_rules! kinds {
@@ -32,7 +32,7 @@ macro_rules! kinds {
         #[serde(untagged)]
         #[non_exhaustive]
         pub enum Described {
-            $($(#[$doc])* $kind(Box<$document>),)*
+            $($(#[$doc])* $kind(Box<spec::$document>),)*
         }
 
         impl DocumentKind {
@@ -207,11 +207,11 @@ impl AnyDocument {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
-    pub fn cluster(&self) -> Result<ClusterFile, Error> {
+    pub fn cluster(&self) -> Result<ClusterDocument, Error> {
         let Described::Cluster(document) = &self.described else {
             return Err(self.wrong_kind_error("a cluster"));
         };
-        Ok(ClusterFile {
+        Ok(ClusterDocument {
             document: with_inline_values((**document).clone(), &self.file)?,
             positions: self.positions.clone(),
             warnings: self.warnings.clone(),
@@ -222,7 +222,7 @@ impl AnyDocument {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
-    pub fn gateway(&self) -> Result<&GatewayDocument, Error> {
+    pub fn gateway(&self) -> Result<&spec::GatewayDocument, Error> {
         match &self.described {
             Described::Gateway(document) => Ok(document),
             _ => Err(self.wrong_kind_error("a gateway")),
@@ -233,24 +233,24 @@ impl AnyDocument {
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
-    pub fn pools(&self) -> Result<PoolsFile, Error> {
+    pub fn pools(&self) -> Result<PoolsDocument, Error> {
         let Described::Pools(document) = &self.described else {
             return Err(self.wrong_kind_error("machine pools"));
         };
         let document = (**document).clone();
         let positions = self.positions.clone();
-        Ok(PoolsFile::new(document, positions, &self.file))
+        Ok(PoolsDocument::new(document, positions, &self.file))
     }
 
     /// Returns the document as a cluster profile.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
-    pub fn profile(&self) -> Result<ProfileFile, Error> {
+    pub fn profile(&self) -> Result<ProfileDocument, Error> {
         let Described::Profile(document) = &self.described else {
             return Err(self.wrong_kind_error("a cluster profile"));
         };
-        Ok(ProfileFile {
+        Ok(ProfileDocument {
             document: (**document).clone(),
             positions: self.positions.clone(),
             file: self.file.clone(),
@@ -288,8 +288,8 @@ fn file_or_unnamed(file: &str) -> String {
     if file.is_empty() { UNNAMED_FILE } else { file }.to_owned()
 }
 
-impl From<ClusterFile> for AnyDocument {
-    fn from(cluster: ClusterFile) -> Self {
+impl From<ClusterDocument> for AnyDocument {
+    fn from(cluster: ClusterDocument) -> Self {
         Self {
             described: Described::Cluster(Box::new(cluster.document)),
             positions: cluster.positions,
@@ -299,8 +299,8 @@ impl From<ClusterFile> for AnyDocument {
     }
 }
 
-impl From<GatewayFile> for AnyDocument {
-    fn from(gateway: GatewayFile) -> Self {
+impl From<GatewayDocument> for AnyDocument {
+    fn from(gateway: GatewayDocument) -> Self {
         Self {
             described: Described::Gateway(Box::new(gateway.document)),
             positions: gateway.positions,
@@ -310,8 +310,8 @@ impl From<GatewayFile> for AnyDocument {
     }
 }
 
-impl From<PoolsFile> for AnyDocument {
-    fn from(pools: PoolsFile) -> Self {
+impl From<PoolsDocument> for AnyDocument {
+    fn from(pools: PoolsDocument) -> Self {
         Self {
             file: file_or_unnamed(pools.file_name()),
             described: Described::Pools(Box::new(pools.document)),
@@ -321,8 +321,8 @@ impl From<PoolsFile> for AnyDocument {
     }
 }
 
-impl From<ProfileFile> for AnyDocument {
-    fn from(profile: ProfileFile) -> Self {
+impl From<ProfileDocument> for AnyDocument {
+    fn from(profile: ProfileDocument) -> Self {
         Self {
             described: Described::Profile(Box::new(profile.document)),
             positions: profile.positions,

@@ -19,7 +19,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec;
 use lifecycle_core::{ManagedBy, Pct, Plan};
 use maas_client::Client;
 use palette_client::Kubeconfig;
@@ -36,8 +36,8 @@ use crate::plan::steps;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::reconcile::Supervisor;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterFile, ClusterPreview, DeletionPreview, Driver, Operation,
-    Preflight, ReplaceOptions, ReplacedNodes, SavedPlan, Status, WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterDocument, ClusterPreview, DeletionPreview, Driver,
+    Operation, Preflight, ReplaceOptions, ReplacedNodes, SavedPlan, Status, WatchOptions,
 };
 
 /// A driver of any kind.
@@ -249,7 +249,7 @@ impl AnyDriver {
     pub async fn check(&self, document: &AnyDocument) -> Result<Preflight, Error> {
         Ok(match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
-                driver.preflight_gateway(gateway, &document.positions).await
+                driver.check_gateway(gateway, &document.positions).await
             }
             (Self::Clusters(driver), Described::Profile(_)) => {
                 driver.check_profile(&document.profile()?).await
@@ -466,7 +466,7 @@ impl AnyDriver {
     /// # Errors
     /// Errors of the cluster driver, and [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for machine pools,
     /// whose documents are not stored on any server.
-    pub async fn describe(&self, cluster: &str) -> Result<ClusterDocument, Error> {
+    pub async fn describe(&self, cluster: &str) -> Result<spec::ClusterDocument, Error> {
         with_cluster_driver!(self, driver => driver.describe(cluster).await)
     }
 
@@ -600,7 +600,7 @@ fn to_any<T: Into<AnyOutcome> + 'static>(operation: Operation<T>) -> Operation<A
     operation.map(|outcome| Ok(outcome.into()))
 }
 
-fn inline_addon_files(document: &AnyDocument) -> Result<ClusterFile, Error> {
+fn inline_addon_files(document: &AnyDocument) -> Result<ClusterDocument, Error> {
     let mut cluster = document.cluster()?;
     cluster.document = with_addons(&cluster, &document.file)?;
     Ok(cluster)

@@ -15,6 +15,7 @@ use super::document_diff::diff_documents;
 use crate::Problem;
 use crate::calendar::Calendar;
 use crate::cluster_api::plan::manifest_errors;
+use crate::plan::empty_plan;
 use crate::plan::line::LineKind;
 use crate::plan::operation_plan::PoolTurnover;
 use crate::plan::render::{PlanView, display_as_plan};
@@ -24,7 +25,7 @@ use crate::pools::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The change between two versions of a document, planned without any server.
-#[data(exhaustive)]
+#[data]
 pub struct OfflinePreview {
     /// The name of the document.
     pub name: String,
@@ -184,10 +185,7 @@ impl OfflinePreview {
             warnings: Vec::new(),
             is_new: false,
             is_removed: false,
-            plan: Plan {
-                feasible: true,
-                ..Plan::default()
-            },
+            plan: empty_plan(),
         }
     }
 

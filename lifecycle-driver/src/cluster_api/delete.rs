@@ -324,10 +324,10 @@ async fn find_leftover_objects(ctx: &Context, name: &str) -> Result<Vec<Leftover
     };
     let leftovers = found.filter(is_leftover).map(|object| {
         let label = format!("{}/{}", object.kind().to_lowercase(), object.name());
-        Leftover {
-            resource: Resource::object(label, object.uid()).in_namespace(&ctx.namespace),
-            detail: "no longer in use".to_owned(),
-        }
+        Leftover::new(
+            Resource::object(label, object.uid()).in_namespace(&ctx.namespace),
+            "no longer in use".to_owned(),
+        )
     });
     Ok(leftovers.collect())
 }

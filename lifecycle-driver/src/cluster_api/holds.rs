@@ -11,7 +11,7 @@ pub(super) const PAUSED: &str = "cluster.x-k8s.io/paused";
 /// Health checks ignore a Machine with this annotation.
 pub(super) const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
 
-/// Comes first in a value. Earlier releases take it for another tool's, and therefore leave it in place.
+/// The hold of maintenance mode. It comes first in a stored value.
 const MAINTENANCE: &str = "palette-maas/maintenance";
 const RUN_PREFIX: &str = "palette-maas ";
 

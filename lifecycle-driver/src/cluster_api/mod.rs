@@ -44,7 +44,7 @@ use std::sync::Arc;
 
 use call_definitions::Setters;
 use futures_util::future::BoxFuture;
-use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec;
 use lifecycle_core::{Pct, Policy};
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
@@ -57,7 +57,7 @@ use crate::kubernetes::ApiServer;
 use crate::kubernetes::kubeconfig_files::KubeconfigFiles;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterFile, ClusterPreview, DeletedCluster, DeletionPreview,
+    AppliedCluster, ApplyOptions, ClusterDocument, ClusterPreview, DeletedCluster, DeletionPreview,
     DocumentRef, Operation, Preflight, SavedPlan, Status, WatchOptions,
 };
 
@@ -104,12 +104,12 @@ impl<P: AsRef<Path>> From<P> for ManagementCluster {
 ///
 /// ```no_run
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, sdk_transport::Error}; }
-/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+/// use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
 /// use palette_maas::{Error, maas};
 ///
 /// async fn create_cluster(maas: maas::Client) -> Result<(), Error> {
 ///     let driver = Driver::cluster_api("management.kubeconfig", maas)?;
-///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     let cluster = ClusterDocument::read("cluster.yaml")?;
 ///     println!("{}", driver.preview(&cluster).await?);
 ///     println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
 ///     Ok(())
@@ -279,7 +279,7 @@ impl ClusterApiDriver {
 
     pub(crate) fn assess<'a>(
         &'a self,
-        cluster: &'a ClusterFile,
+        cluster: &'a ClusterDocument,
     ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
         preview::assess_apply(&self.context, cluster.into())
     }
@@ -291,7 +291,10 @@ impl ClusterApiDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if no document
     /// can express the cluster; a failed request.
-    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+    pub fn describe<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<spec::ClusterDocument, Error>> {
         Box::pin(describe::export_document(&self.context, name))
     }
 

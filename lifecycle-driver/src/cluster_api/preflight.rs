@@ -160,16 +160,14 @@ fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
         for (index, (azs, size)) in zones.into_iter().enumerate() {
             let disk_gb = pool.min_disk_gb;
             let min_disk_gb = if is_vm_pool(pool) { disk_gb } else { 0 };
-            let spec = PoolSpec {
-                id: format!("{}-{index}", pool.id),
-                role: PoolRole::Worker,
-                size,
-                azs,
-                min_disk_gb,
-                arch: None,
-                spread_by: None,
-                ..pool.clone()
-            };
+            let mut spec = pool.clone();
+            spec.id = format!("{}-{index}", pool.id);
+            spec.role = PoolRole::Worker;
+            spec.size = size;
+            spec.azs = azs;
+            spec.min_disk_gb = min_disk_gb;
+            spec.arch = None;
+            spec.spread_by = None;
             let path = path.clone();
             let pool = pool.id.clone();
             groups.push(ZoneGroup { path, pool, spec });

@@ -189,21 +189,17 @@ pub(super) async fn simulate_rollout(
         return Ok(planned(Request::create(target)));
     };
 
-    let control_plane_only = ClusterSpec {
-        workers: present.workers,
-        ..target.clone()
-    };
+    let mut control_plane_only = target.clone();
+    control_plane_only.workers = present.workers;
     let mut plan = plan_update(&world, target);
     // The engine expects an even spread over the zones, which an autoscaler does not keep.
     if staged.changes.is_empty()
         && observed.is_rollout_complete()
         && !(plan.feasible && plan.steps.is_empty())
     {
-        return Ok(Plan {
-            planner: plan.planner,
-            feasible: true,
-            ..Plan::default()
-        });
+        let mut unchanged = crate::plan::empty_plan();
+        unchanged.planner = plan.planner;
+        return Ok(unchanged);
     }
     if staged.intermediate_versions > 0 {
         let once = planned(Request::update(control_plane_only));

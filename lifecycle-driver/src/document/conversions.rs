@@ -7,11 +7,11 @@ use sdk_transport::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use serde_json::Value;
 
-use super::GatewayFile;
+use super::GatewayDocument;
 use crate::any::AnyDocument;
-use crate::{ClusterFile, PoolsFile, ProfileFile};
+use crate::{ClusterDocument, PoolsDocument, ProfileDocument};
 
-impl From<spec::ClusterDocument> for ClusterFile {
+impl From<spec::ClusterDocument> for ClusterDocument {
     fn from(document: spec::ClusterDocument) -> Self {
         Self {
             document,
@@ -21,7 +21,7 @@ impl From<spec::ClusterDocument> for ClusterFile {
     }
 }
 
-impl From<spec::GatewayDocument> for GatewayFile {
+impl From<spec::GatewayDocument> for GatewayDocument {
     fn from(document: spec::GatewayDocument) -> Self {
         Self {
             document,
@@ -73,8 +73,8 @@ fn already_inline<T: Clone>(file: &impl Deref<Target = T>) -> Result<T, Error> {
 }
 
 conversions! {
-    ClusterFile => spec::ClusterDocument, already_inline;
-    GatewayFile => spec::GatewayDocument, already_inline;
-    PoolsFile => spec::PoolsDocument, PoolsFile::with_inline_user_data;
-    ProfileFile => spec::ProfileDocument, ProfileFile::with_inline_files
+    ClusterDocument => spec::ClusterDocument, already_inline;
+    GatewayDocument => spec::GatewayDocument, already_inline;
+    PoolsDocument => spec::PoolsDocument, PoolsDocument::with_inline_user_data;
+    ProfileDocument => spec::ProfileDocument, ProfileDocument::with_inline_files
 }

@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 use std::path::Path;
 use std::sync::LazyLock;
 
-use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
 
@@ -18,7 +18,7 @@ pub(crate) static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positio
 
 /// A cluster document. If it was read from a file, errors refer to the file's lines, even after you edit the fields.
 ///
-/// To build one in code, create a [`spec::ClusterDocument`](ClusterDocument) and convert it with `into`.
+/// To build one in code, create a [`spec::ClusterDocument`] and convert it with `into`.
 ///
 /// ```no_run
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
@@ -32,16 +32,16 @@ pub(crate) static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positio
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClusterFile {
+pub struct ClusterDocument {
     /// The content of the document.
-    pub document: ClusterDocument,
+    pub document: spec::ClusterDocument,
     /// The line and column of each field.
     pub positions: Positions,
     /// Warnings from parsing and validation.
     pub warnings: Vec<Problem>,
 }
 
-impl ClusterFile {
+impl ClusterDocument {
     /// Reads and validates a YAML or JSON file.
     ///
     /// # Errors
@@ -67,28 +67,28 @@ impl ClusterFile {
     }
 }
 
-impl Deref for ClusterFile {
-    type Target = ClusterDocument;
+impl Deref for ClusterDocument {
+    type Target = spec::ClusterDocument;
 
-    fn deref(&self) -> &ClusterDocument {
+    fn deref(&self) -> &spec::ClusterDocument {
         &self.document
     }
 }
 
-impl DerefMut for ClusterFile {
-    fn deref_mut(&mut self) -> &mut ClusterDocument {
+impl DerefMut for ClusterDocument {
+    fn deref_mut(&mut self) -> &mut spec::ClusterDocument {
         &mut self.document
     }
 }
 
-impl From<&ClusterFile> for lifecycle_core::WorldSource {
-    fn from(file: &ClusterFile) -> Self {
+impl From<&ClusterDocument> for lifecycle_core::WorldSource {
+    fn from(file: &ClusterDocument) -> Self {
         (&file.document).into()
     }
 }
 
-impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
-    fn from(file: &'a ClusterFile) -> Self {
+impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
+    fn from(file: &'a ClusterDocument) -> Self {
         (&file.document, &file.positions).into()
     }
 }
@@ -96,18 +96,18 @@ impl<'a> From<&'a ClusterFile> for DocumentRef<'a> {
 /// A borrowed cluster document. Pass `&document`, or `(&document, &positions)` to get line numbers in findings.
 #[derive(Clone, Copy, Debug)]
 pub struct DocumentRef<'a> {
-    pub(crate) document: &'a ClusterDocument,
+    pub(crate) document: &'a spec::ClusterDocument,
     pub(crate) positions: &'a Positions,
 }
 
-impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
-    fn from(document: &'a ClusterDocument) -> Self {
+impl<'a> From<&'a spec::ClusterDocument> for DocumentRef<'a> {
+    fn from(document: &'a spec::ClusterDocument) -> Self {
         (document, &*UNKNOWN_POSITIONS).into()
     }
 }
 
-impl<'a> From<(&'a ClusterDocument, &'a Positions)> for DocumentRef<'a> {
-    fn from((document, positions): (&'a ClusterDocument, &'a Positions)) -> Self {
+impl<'a> From<(&'a spec::ClusterDocument, &'a Positions)> for DocumentRef<'a> {
+    fn from((document, positions): (&'a spec::ClusterDocument, &'a Positions)) -> Self {
         Self {
             document,
             positions,
@@ -120,7 +120,7 @@ impl<'a> DocumentRef<'a> {
         &self.document.name
     }
 
-    pub(crate) fn into_owned(self) -> (ClusterDocument, Positions) {
+    pub(crate) fn into_owned(self) -> (spec::ClusterDocument, Positions) {
         (self.document.clone(), self.positions.clone())
     }
 }

@@ -4,9 +4,9 @@ use std::str::FromStr;
 
 use sdk_transport::Error;
 
-use super::GatewayFile;
+use super::GatewayDocument;
 use crate::any::AnyDocument;
-use crate::{ClusterFile, PoolsFile, ProfileFile};
+use crate::{ClusterDocument, PoolsDocument, ProfileDocument};
 
 macro_rules! from_text {
     ($($document:ty),*) => {$(
@@ -32,10 +32,10 @@ macro_rules! from_text {
 
 from_text!(
     AnyDocument,
-    ClusterFile,
-    GatewayFile,
-    PoolsFile,
-    ProfileFile
+    ClusterDocument,
+    GatewayDocument,
+    PoolsDocument,
+    ProfileDocument
 );
 
 macro_rules! to_yaml {
@@ -52,7 +52,12 @@ macro_rules! to_yaml {
     )*};
 }
 
-to_yaml!(ClusterFile, GatewayFile, PoolsFile, ProfileFile);
+to_yaml!(
+    ClusterDocument,
+    GatewayDocument,
+    PoolsDocument,
+    ProfileDocument
+);
 
 #[cfg(test)]
 mod tests {
@@ -61,8 +66,11 @@ mod tests {
     #[test]
     fn text_is_parsed_and_errors_name_their_line() {
         let text = "name: lab\npools: [{name: web, size: 2, image: ubuntu/jammy}]";
-        assert_eq!(text.parse::<PoolsFile>().unwrap().document.pools[0].size, 2);
-        let error = PoolsFile::from_yaml(&text.replace("size", "sise")).unwrap_err();
+        assert_eq!(
+            text.parse::<PoolsDocument>().unwrap().document.pools[0].size,
+            2
+        );
+        let error = PoolsDocument::from_yaml(&text.replace("size", "sise")).unwrap_err();
         assert!(error.to_string().contains("document:2:"), "{error}");
     }
 }

@@ -12,7 +12,7 @@ use crate::Problem;
 /// A gateway document that was read from a file or from text. It dereferences to its fields.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct GatewayFile {
+pub struct GatewayDocument {
     /// The content of the document.
     pub document: spec::GatewayDocument,
     /// The line and column of each field.
@@ -21,7 +21,7 @@ pub struct GatewayFile {
     pub warnings: Vec<Problem>,
 }
 
-impl GatewayFile {
+impl GatewayDocument {
     /// Reads and validates a YAML or JSON file.
     ///
     /// # Errors
@@ -47,7 +47,7 @@ impl GatewayFile {
     }
 }
 
-impl Deref for GatewayFile {
+impl Deref for GatewayDocument {
     type Target = spec::GatewayDocument;
 
     fn deref(&self) -> &spec::GatewayDocument {
@@ -55,7 +55,7 @@ impl Deref for GatewayFile {
     }
 }
 
-impl DerefMut for GatewayFile {
+impl DerefMut for GatewayDocument {
     fn deref_mut(&mut self) -> &mut spec::GatewayDocument {
         &mut self.document
     }

@@ -24,11 +24,9 @@ mod yaml;
 use std::borrow::Cow;
 use std::fmt;
 
+use lifecycle_core::spec;
 use lifecycle_core::spec::tree::{Node, Positions};
-use lifecycle_core::spec::{
-    ClusterDocument, GatewayDocument, Located, PoolsDocument, ProfileDocument,
-    validate_parsable_fields,
-};
+use lifecycle_core::spec::{Located, PoolsDocument, ProfileDocument, validate_parsable_fields};
 use lifecycle_core::{Code, Finding, Severity};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde::Serialize;
@@ -38,8 +36,8 @@ use crate::problem::problems_to_input_error;
 
 pub use self::error_hints::ForeignFile;
 pub(crate) use self::file::UNKNOWN_POSITIONS;
-pub use self::file::{ClusterFile, DocumentRef};
-pub use self::gateway_file::GatewayFile;
+pub use self::file::{ClusterDocument, DocumentRef};
+pub use self::gateway_file::GatewayDocument;
 pub use self::referenced_files::decode;
 
 pub(crate) use self::referenced_files::{ReferencedFiles, looks_like_path, read_file};
@@ -146,12 +144,12 @@ impl fmt::Display for DocumentError {
 /// Parses a cluster document from YAML text.
 ///
 /// Use the positions with [`locate`] to add line numbers to later findings, such as those of
-/// [`ClusterDocument::check`].
+/// [`spec::ClusterDocument::check`].
 ///
 /// # Errors
 /// A syntax error, or every unknown, missing and invalid field. The limits are 1 MiB, 32 levels and 20,000 values.
-pub fn read_cluster(text: &str) -> Result<(ClusterDocument, Positions), DocumentError> {
-    read_document(text, ClusterDocument::read)
+pub fn read_cluster(text: &str) -> Result<(spec::ClusterDocument, Positions), DocumentError> {
+    read_document(text, spec::ClusterDocument::read)
 }
 
 /// Builds a cluster document from JSON values. Errors use the `positions` of the text that the values came from.
@@ -161,8 +159,8 @@ pub fn read_cluster(text: &str) -> Result<(ClusterDocument, Positions), Document
 pub fn cluster_of(
     fields: &serde_json::Value,
     positions: &Positions,
-) -> Result<ClusterDocument, DocumentError> {
-    document_from_json(fields, positions, ClusterDocument::read)
+) -> Result<spec::ClusterDocument, DocumentError> {
+    document_from_json(fields, positions, spec::ClusterDocument::read)
 }
 
 /// Builds a gateway document from JSON values. Errors use the `positions` of the text that the values came from.
@@ -172,8 +170,8 @@ pub fn cluster_of(
 pub fn gateway_of(
     fields: &serde_json::Value,
     positions: &Positions,
-) -> Result<GatewayDocument, DocumentError> {
-    document_from_json(fields, positions, GatewayDocument::read)
+) -> Result<spec::GatewayDocument, DocumentError> {
+    document_from_json(fields, positions, spec::GatewayDocument::read)
 }
 
 /// Builds a machine pools document from JSON values. Errors use the `positions` of the text that the values came from.
@@ -209,8 +207,8 @@ fn document_from_json<D>(
 ///
 /// # Errors
 /// A syntax error, or every unknown, missing and invalid field. The limits of [`read_cluster`] apply.
-pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), DocumentError> {
-    read_document(text, GatewayDocument::read)
+pub fn read_gateway(text: &str) -> Result<(spec::GatewayDocument, Positions), DocumentError> {
+    read_document(text, spec::GatewayDocument::read)
 }
 
 /// Parses any single YAML document into a tree.
@@ -261,24 +259,32 @@ pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Find
         .collect()
 }
 
-/// Parses a cluster document and [validates](ClusterDocument::check) it. Returns it with its positions and warnings.
+/// Parses a cluster document and [validates](spec::ClusterDocument::check) it. Returns it with its positions and warnings.
 ///
 /// # Errors
 /// All errors and warnings, in the order of the text. The readable parts are validated even if others are invalid.
 pub fn read_checked_cluster(
     text: &str,
-) -> Result<(ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_and_validate(text, ClusterDocument::read, crate::calendar::check_cluster)
+) -> Result<(spec::ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
+    parse_and_validate(
+        text,
+        spec::ClusterDocument::read,
+        crate::calendar::check_cluster,
+    )
 }
 
-/// Parses a gateway document and [validates](GatewayDocument::check) it. Returns it with its positions and warnings.
+/// Parses a gateway document and [validates](spec::GatewayDocument::check) it. Returns it with its positions and warnings.
 ///
 /// # Errors
 /// All errors and warnings, in the order of the text.
 pub fn read_checked_gateway(
     text: &str,
-) -> Result<(GatewayDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_and_validate(text, GatewayDocument::read, GatewayDocument::check)
+) -> Result<(spec::GatewayDocument, Positions, Vec<Located<Finding>>), DocumentError> {
+    parse_and_validate(
+        text,
+        spec::GatewayDocument::read,
+        spec::GatewayDocument::check,
+    )
 }
 
 /// Parses a machine pools document and [validates](PoolsDocument::check) it. Returns it with its positions and

@@ -57,7 +57,9 @@ pub(crate) fn with_inline_values(
         .flat_map(|profile| &mut profile.packs)
         .chain(addons)
     {
-        inline_values(&mut files, &pack.name, &mut pack.values)?;
+        if let Some(values) = &mut pack.values {
+            inline_values(&mut files, &pack.name, values)?;
+        }
     }
     Ok(document)
 }

@@ -122,7 +122,6 @@ fn subject_of_type(type_name: &str, fields: &Value) -> Result<Option<Subject>, E
         "AppliedCluster" | "ClusterPreview" | "DeletedCluster" | "DeletionPreview"
         | "RepairedMachines" | "RepairPreview" | "ReplacedNodes" | "SavedPlan"
         | "ServicedPools" | "ServicePreview" => return Ok(None),
-        "CreatedCluster" | "UpdatedCluster" => Some(DocumentKind::Cluster),
         "Gateway" | "InstalledGateway" => Some(DocumentKind::Gateway),
         "AdoptedMachines" | "AdoptionPreview" | "AppliedPools" | "DisownedMachines"
         | "DisownPreview" | "PoolsPreview" | "ReleasedPools" => Some(DocumentKind::Pools),

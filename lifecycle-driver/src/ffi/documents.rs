@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::argument::Argument;
 use crate::any::UNNAMED_FILE;
 use crate::any::{AnyDocument, AnyDriver, DocumentKind, Subject};
-use crate::document::{ClusterFile, read_tree, write};
+use crate::document::{ClusterDocument, read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 use crate::set::names_relative_file;
 
@@ -62,7 +62,7 @@ impl DocumentArg {
         self.parse_as_kind(kind)
     }
 
-    pub(super) fn parse_cluster(&self) -> Result<ClusterFile, Error> {
+    pub(super) fn parse_cluster(&self) -> Result<ClusterDocument, Error> {
         self.parse_as_kind(DocumentKind::Cluster)?.cluster()
     }
 

@@ -28,9 +28,8 @@ use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 use std::path::PathBuf;
 
 /// The JSON names of the `#[sensitive]` fields of documents and options, for Python's `repr` and Node's `inspect`.
-const SENSITIVE_FIELDS: [&str; 14] = [
+const SENSITIVE_FIELDS: [&str; 12] = [
     "append",
-    "appends",
     "content",
     "default_value",
     "http_proxy",
@@ -38,7 +37,6 @@ const SENSITIVE_FIELDS: [&str; 14] = [
     "kubeadm_override",
     "parameters",
     "patch",
-    "patches",
     "user_data",
     "user_data_secrets",
     "values",

@@ -5,9 +5,7 @@ use sdk_transport::input::{self, Quoting};
 use serde_json::Value;
 
 use crate::pools::{AdoptionPreview, DisownPreview, PoolsPreview, RepairPreview, ServicePreview};
-use crate::{
-    ClusterPreview, DeletionPreview, OfflinePreview, ProfilePreview, SetPreview, UpdatePreview,
-};
+use crate::{ClusterPreview, DeletionPreview, OfflinePreview, ProfilePreview, SetPreview};
 
 /// `kind` is the name of the preview's type.
 pub(super) fn format_preview(kind: &str, preview: &Value) -> Result<String, Error> {
@@ -30,7 +28,6 @@ pub(super) fn format_preview(kind: &str, preview: &Value) -> Result<String, Erro
         ProfilePreview,
         RepairPreview,
         ServicePreview,
-        SetPreview,
-        UpdatePreview
+        SetPreview
     )
 }

@@ -6,7 +6,6 @@ mod engine;
 mod markdown;
 mod operations;
 mod queries;
-mod selection;
 mod sets;
 mod size;
 mod target;
@@ -24,22 +23,18 @@ use crate::pools::{
     ServicedPools,
 };
 use crate::{
-    AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, CreatedCluster,
-    DeletedCluster, DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover,
-    MachineHolders, OfflinePreview, Preflight, Problem, ProfilePreview, ReplacedNodes, Resource,
-    SetCheck, SetOutcome, SetPreview, UpdatePreview, UpdatedCluster,
+    AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, DeletedCluster,
+    DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover, MachineHolders,
+    OfflinePreview, Preflight, Problem, ProfilePreview, ReplacedNodes, Resource, SetCheck,
+    SetOutcome, SetPreview,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
 pub use self::engine::call_engine;
-pub(crate) use self::operations::start_operation_without_hooks;
 pub use self::queries::only_reads;
 pub use crate::any::AnyDriver;
 pub use crate::plan::run_cancellable;
-pub use crate::set::RunRequest as Limits;
-
-#[doc(hidden)]
-pub use format_value as in_words;
+pub use crate::set::RunRequest;
 
 impl AnyDriver {
     /// Applies the timeout and limits of one operation.
@@ -47,17 +42,17 @@ impl AnyDriver {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `plan` is not a saved plan, or is the preview of
     /// an infeasible change.
-    pub fn limited(self, limits: &Limits) -> Result<Self, Error> {
+    pub fn limited(self, limits: &RunRequest) -> Result<Self, Error> {
         limits.bind_single(self)
     }
 
     /// Starts the operation called `name` with JSON arguments.
     ///
     /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
-    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`,
-    /// `resize_gateway` (name, size) and `install_gateway` (document, manifest path). Both cluster drivers have
+    /// document, options). Palette also has `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`
+    /// and `resize_gateway` (name, size). Both cluster drivers have
     /// `replace` (name, options) and `scale` (name, pool, size).
-    /// Machine pools also have `watch` (document or path).
+    /// Machine pools also have `reconcile` (document or path).
     ///
     /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
     ///
@@ -91,7 +86,7 @@ impl AnyDriver {
     /// | any | `preview_service`, `preview_repair` | name or document, options |
     /// | Palette, Cluster API | `kubeconfig` | name |
     /// | Palette, Cluster API | `preview_replace` | name, options |
-    /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
+    /// | Palette | `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
     /// | Palette, Cluster API | `preview_scale` | name, pool or `null`, size |
     /// | Palette | `preview_resize_gateway` | name, size |
@@ -146,7 +141,6 @@ macro_rules! displayable_types {
         /// # Errors
         /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the value is not of that type.
         pub fn format_value(kind: &str, value: Value) -> Result<Option<String>, Error> {
-            let kind = if kind == "RepairedServers" { "RepairedMachines" } else { kind };
             let text = match kind {
                 $(stringify!($kind) => json_input::from_value::<$kind>(&value).map(|value| value.to_string()),)*
                 _ => return Ok(None),
@@ -164,7 +158,6 @@ displayable_types![
     AppliedProfile,
     ClusterChange,
     ClusterPreview,
-    CreatedCluster,
     DeletedCluster,
     DeletedProfile,
     DeletionPreview,
@@ -194,7 +187,5 @@ displayable_types![
     ServicedPools,
     SetCheck,
     SetOutcome,
-    SetPreview,
-    UpdatePreview,
-    UpdatedCluster
+    SetPreview
 ];

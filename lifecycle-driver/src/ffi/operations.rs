@@ -7,13 +7,12 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, WatchSource, parse_request};
-use super::selection::mark_empty_selections;
 use super::size::Size;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDriver, DocumentKind};
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
-use crate::{ApplyOptions, Operation, ReplaceOptions, UpdateOptions};
+use crate::{ApplyOptions, Operation, ReplaceOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -24,17 +23,14 @@ enum OperationRequest {
     Replace(Target, ReplaceOptions),
     Scale(Target, Option<String>, Size),
     // Palette clusters and gateways.
-    Create(DocumentArg),
-    Update(DocumentArg, UpdateOptions),
     ResizeGateway(Target, Size),
     DeleteGateway(Target),
     UpgradeGateway(Target, ApplyOptions),
     DeleteProfile(Target),
     Abort(Target),
     ForceDelete(Target, String),
-    InstallGateway(DocumentArg, PathBuf),
     // Machine pools.
-    Watch(WatchSource),
+    Reconcile(WatchSource),
     // Machine pools, or the workers of a cluster.
     Service(Target, ServiceOptions),
     Repair(Target, RepairOptions),
@@ -48,7 +44,7 @@ pub(super) fn start_operation(
     hooks: &[String],
 ) -> Result<HookedOperation, Error> {
     let call_name = format!("`{name}`");
-    let request = parse_request(name, mark_empty_selections(name, arguments))?;
+    let request = parse_request(name, arguments)?;
     let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
@@ -125,13 +121,6 @@ fn dispatch(
                 .resize_gateway(&name, size)
                 .into_json()
         }
-        OperationRequest::Create(source) => {
-            let cluster = source.parse_cluster()?;
-            palette()?.create(&cluster, &cluster.positions).into_json()
-        }
-        OperationRequest::Update(source, options) => palette()?
-            .update(&source.parse_cluster()?, &options)
-            .into_json(),
         OperationRequest::DeleteProfile(target) => {
             palette()?.delete_profile(target.profile()?).into_json()
         }
@@ -161,11 +150,6 @@ fn dispatch(
                 .force_delete(&name, &reason)
                 .into_json()
         }
-        OperationRequest::InstallGateway(source, manifest) => {
-            let (gateway, positions) = source.parse_gateway()?;
-            let operation = palette()?.install_gateway(&gateway, &positions, manifest);
-            operation.into_json()
-        }
         OperationRequest::Service(target, options) => {
             target.machines(driver)?.service(&options).into_json()
         }
@@ -176,7 +160,7 @@ fn dispatch(
             .machines(driver)?
             .start_repair_preview(options)
             .into_json(),
-        OperationRequest::Watch(source) => {
+        OperationRequest::Reconcile(source) => {
             let source: PoolsSource = match source {
                 WatchSource::File(path) => path.into(),
                 WatchSource::Document(source) => source.parse_for_driver(driver)?.pools()?.into(),
@@ -184,13 +168,4 @@ fn dispatch(
             driver.pools(call_name)?.reconcile(source).into_json()
         }
     })
-}
-
-pub(crate) fn start_operation_without_hooks(
-    driver: &AnyDriver,
-    name: &str,
-    arguments: Value,
-) -> Result<Operation<String>, Error> {
-    let request = parse_request(name, mark_empty_selections(name, arguments))?;
-    dispatch(driver, &format!("`{name}`"), request)
 }

@@ -7,7 +7,6 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, parse_request, to_json};
-use super::selection::mark_empty_selections;
 use super::size::Size;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDriver, DocumentKind};
@@ -33,11 +32,8 @@ enum Query {
     // Palette clusters and gateways.
     DescribeWithPatches(Target),
     DescribeProfile(Target),
-    Preflight(DocumentArg),
-    PreviewUpdate(DocumentArg),
     Observe(Target),
     ReadBack(Created),
-    PreflightGateway(DocumentArg),
     PreviewDeleteGateway(Target),
     PreviewUpgradeGateway(Target),
     PreviewResizeGateway(Target, Size),
@@ -67,16 +63,8 @@ enum Query {
 /// Returns whether the query or operation called `name` changes nothing. An unknown name counts as a change.
 #[must_use]
 pub fn only_reads(name: &str) -> bool {
-    const VERBS: [&str; 9] = [
-        "check",
-        "describe",
-        "get",
-        "list",
-        "observe",
-        "preflight",
-        "preview",
-        "read",
-        "status",
+    const VERBS: [&str; 8] = [
+        "check", "describe", "get", "list", "observe", "preview", "read", "status",
     ];
     const OTHERS: [&str; 5] = [
         "gateway_question",
@@ -97,7 +85,7 @@ pub(super) async fn run_query(
     name: &str,
     arguments: Value,
 ) -> Result<String, Error> {
-    let query = parse_request(name, mark_empty_selections(name, arguments))?;
+    let query = parse_request(name, arguments)?;
     let call_name = format!("`{name}`");
     let palette = || driver.palette(&call_name);
     let pools = || driver.pools(&call_name);
@@ -138,13 +126,6 @@ pub(super) async fn run_query(
             let Resolved { name, driver } = target.resolve(driver)?;
             to_json(&driver.preview_replace(&name, &options).await?)
         }
-        Query::Preflight(source) => {
-            let cluster = source.parse_cluster()?;
-            to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
-        }
-        Query::PreviewUpdate(source) => {
-            to_json(&palette()?.preview_update(&source.parse_cluster()?).await?)
-        }
         Query::Observe(target) => {
             let Resolved { name, driver } = target.resolve(driver)?;
             let palette = driver.palette(&call_name)?;
@@ -155,10 +136,6 @@ pub(super) async fn run_query(
             to_json(&palette.observe(&document).await?)
         }
         Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
-        Query::PreflightGateway(source) => {
-            let (gateway, positions) = source.parse_gateway()?;
-            to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
-        }
         Query::PreviewDeleteGateway(target) => {
             to_json(&preview_deletion(driver, &target, DocumentKind::Gateway).await?)
         }

@@ -172,7 +172,7 @@ pub(crate) struct Effect {
     pub(crate) has_members: bool,
     /// Absent if the servers offer no key for the plan's digests.
     pub(super) key: Option<DigestKey>,
-    /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
+    /// The fingerprint of the document in saved plans without a key, if it can differ from that in `base`.
     pub(super) former_fingerprint: Option<DocumentDigest>,
     /// An error for each field of the document that has a mask in place of a secret.
     pub(crate) masks: Vec<crate::Problem>,

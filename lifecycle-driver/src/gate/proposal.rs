@@ -157,7 +157,6 @@ impl Proposal {
 pub(crate) struct Consent {
     pub(crate) ignores_blockers: bool,
     pub(crate) approves_repave: bool,
-    /// With [`ApprovalPolicy::Proceed`], the call itself is the approval, and maintenance gives only a warning.
     pub(crate) unapproved: ApprovalPolicy,
 }
 
@@ -175,16 +174,12 @@ impl Consent {
             ..Self::from(options)
         }
     }
-
-    pub(crate) fn tolerates_maintenance(self) -> bool {
-        self.unapproved == ApprovalPolicy::Proceed
-    }
 }
 
 impl From<&ApplyOptions> for Consent {
     fn from(options: &ApplyOptions) -> Self {
         Self {
-            ignores_blockers: options.despite_blockers,
+            ignores_blockers: options.ignore_blockers,
             approves_repave: options.approve_repave,
             unapproved: if options.wait_for_approval {
                 ApprovalPolicy::WaitForPalette

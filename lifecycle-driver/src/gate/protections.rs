@@ -40,8 +40,8 @@ impl Protections {
         }
     }
 
-    /// Returns an error for each rule that the effect breaks. With `tolerates_maintenance`, that rule gives a warning.
-    pub(crate) fn check(&self, effect: &Effect, tolerates_maintenance: bool) -> Vec<Problem> {
+    /// Returns an error for each rule that the effect breaks.
+    pub(crate) fn check(&self, effect: &Effect) -> Vec<Problem> {
         let deletion = describe_refused_deletion(effect);
         let mut problems = Vec::new();
 
@@ -51,12 +51,7 @@ impl Protections {
             .unwrap_or("this change may release machines that are in maintenance");
         let hostnames = in_maintenance.map(|(hostname, _)| hostname).collect();
         if let Err(error) = reject_machines_in_maintenance(hostnames, consequence) {
-            let problem = Problem::from_error(&error);
-            problems.push(if tolerates_maintenance {
-                problem.into_warning()
-            } else {
-                problem
-            });
+            problems.push(Problem::from_error(&error));
         }
 
         let locked = machines_at_risk(effect, &self.locked);

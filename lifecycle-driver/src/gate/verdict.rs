@@ -53,7 +53,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     let mut problems = proposal.blockers.clone();
     problems.extend(effect.masks.iter().cloned());
     let protections = &proposal.protections;
-    problems.extend(protections.check(effect, consent.tolerates_maintenance()));
+    problems.extend(protections.check(effect));
     if !consent.ignores_blockers {
         problems.extend(proposal.waivable.iter().cloned());
     }

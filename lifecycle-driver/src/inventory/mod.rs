@@ -184,10 +184,8 @@ impl MaasInventory {
     /// An allocation by constraints composes a VM on any host with capacity, regardless of the resource pool
     /// (`get_allocated_composed_machine` in MAAS 3.7).
     pub(crate) fn vm_composition_note(&self, pool: &PoolSpec) -> Option<Message> {
-        let in_any_resource_pool = PoolSpec {
-            resource_pool: String::new(),
-            ..pool.clone()
-        };
+        let mut in_any_resource_pool = pool.clone();
+        in_any_resource_pool.resource_pool = String::new();
         let has_room = |host: &&VmHost| {
             let free = &host.available;
             host_meets_pool_constraints(host, &in_any_resource_pool)
@@ -285,13 +283,10 @@ pub(crate) async fn list_subnets(
             free = statistics.num_available;
         }
 
-        subnets.push(Subnet {
-            id: subnet_id(&cidr),
-            cidr,
-            free_ips: free.clamp(0.0, f64::from(u32::MAX)) as u32,
-            gateway: subnet.gateway_ip.as_deref().and_then(|ip| ip.parse().ok()),
-            reserved: Vec::new(),
-        });
+        let free_ips = free.clamp(0.0, f64::from(u32::MAX)) as u32;
+        let mut converted = Subnet::new(subnet_id(&cidr), cidr, free_ips);
+        converted.gateway = subnet.gateway_ip.as_deref().and_then(|ip| ip.parse().ok());
+        subnets.push(converted);
     }
 
     Ok(subnets)

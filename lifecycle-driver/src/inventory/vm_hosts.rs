@@ -66,14 +66,13 @@ impl HostCapacity<'_> {
         let cpu = pool.min_cpu;
         let memory = pool.min_mem_mib;
         let disk = pool.min_disk_gb;
-        Machine {
-            hostname: format!("a new VM on {name}"),
-            resource_pool: pool.resource_pool.clone(),
-            arch: pool.arch.clone().unwrap_or_default(),
-            tags: pool.tags.clone(),
-            reservation: pool.reservation.clone(),
-            ..Machine::ready(id, zone.unwrap_or_default(), cpu, memory, disk)
-        }
+        let mut machine = Machine::ready(id, zone.unwrap_or_default(), cpu, memory, disk);
+        machine.hostname = format!("a new VM on {name}");
+        machine.resource_pool = pool.resource_pool.clone();
+        machine.arch = pool.arch.clone().unwrap_or_default();
+        machine.tags = pool.tags.clone();
+        machine.reservation = pool.reservation.clone();
+        machine
     }
 }
 

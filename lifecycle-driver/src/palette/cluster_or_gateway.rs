@@ -1,7 +1,7 @@
 //! The documents that [`Driver::check`], [`Driver::preview`] and [`Driver::apply`] accept.
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::spec::GatewayDocument;
+use lifecycle_core::spec;
 use sdk_transport::Error;
 
 use super::Driver;
@@ -10,7 +10,7 @@ use super::gateway::DEFAULT_MANIFEST;
 use super::gateway::install::InstalledGateway;
 use super::gateway::preflight::preflight_gateway;
 use super::gateway::preview::assess_gateway;
-use crate::document::{GatewayFile, UNKNOWN_POSITIONS};
+use crate::document::{GatewayDocument, UNKNOWN_POSITIONS};
 use crate::{AppliedCluster, ApplyOptions, ClusterPreview, DocumentRef, Operation, Preflight};
 
 /// A reference to a cluster document or a gateway document, whether it was read from a file or built in code.
@@ -91,11 +91,12 @@ macro_rules! gateway_document {
                 let (context, $gateway) = (&driver.context, self);
                 let manifest = context.gateway_manifest.clone();
                 let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
-                driver.apply_gateway(self, $positions, manifest, options)
+                let operation = driver.start_gateway_apply(self, $positions, manifest, options);
+                driver.run_alone(operation, &self.name)
             }
         }
     };
 }
 
-gateway_document!(GatewayFile, file => &file.positions);
-gateway_document!(GatewayDocument, _ => &UNKNOWN_POSITIONS);
+gateway_document!(GatewayDocument, file => &file.positions);
+gateway_document!(spec::GatewayDocument, _ => &UNKNOWN_POSITIONS);

@@ -1,27 +1,25 @@
 //! The public methods of [`Driver`], which delegate to the other modules.
 //!
-//! This is the only module of the back end that imports the other back ends, `any`, `set` or `ffi`. The struct
+//! This is the only module of the back end that imports the other back ends or `set`. The struct
 //! is declared in the parent module so that those modules can name it without an import cycle.
 
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use lifecycle_core::spec;
+use lifecycle_core::spec::GatewayDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_core::{Plan, Policy, World};
 use palette_client::{Kubeconfig, ProfilesOptions};
 use sdk_transport::{Error, Secret};
-use serde_json::Value;
 
-use super::commands::create::{CreatedCluster, start_cluster_creation, start_submission};
 use super::commands::delete::{
     DeletionMode, drop_already_deleted_resources, preview_deletion, start_deletion,
 };
 use super::commands::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
-use super::commands::preflight::preflight_cluster;
 use super::commands::preview::assess_apply;
 use super::context::Context;
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
@@ -35,7 +33,7 @@ use super::gateway::wizard::{
 };
 use super::gateway::{VendorInstaller, context_for_existing_gateway, vendor_installers};
 use super::observe::machine_claims::list_local_nodes;
-use super::plan::update::{UpdatePreview, fetch_planning_input};
+use super::plan::update::fetch_planning_input;
 use super::{ClusterOrGateway, Driver};
 use crate::maas_access::is_maas_configured;
 
@@ -43,14 +41,9 @@ use super::commands::follow::{start_cluster_event_stream, start_gateway_event_st
 use super::commands::profile_export::Overrides;
 use super::commands::replace::{preview_replace, start_replace};
 use super::commands::scale::{Resize, start_gateway_resize, start_scale};
-use super::commands::update::{
-    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_apply, start_update,
-};
-use super::execute::repave::UpdateOptions;
+use super::commands::update::{build_profile_update_request, start_apply};
 use super::observe::project::fetch_cluster_project_label;
-use crate::any::AnyDriver;
 use crate::driver_methods::{cluster_node_methods, run_setters};
-use crate::ffi::start_operation_without_hooks;
 use crate::gate::Assessment;
 use crate::plan::steps;
 use crate::pools::{
@@ -60,7 +53,7 @@ use crate::pools::{
 use crate::preflight::Preflight;
 use crate::set::{Applied, run_alone};
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterFile, ClusterPreview, Created,
+    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterDocument, ClusterPreview, Created,
     DeletedCluster, DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation,
     SavedPlan, Status, WatchOptions,
 };
@@ -212,9 +205,9 @@ impl Driver {
     /// ```no_run
     /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
     /// # async fn example(driver: lifecycle_driver::Driver) -> Result<(), sdk_transport::Error> {
-    /// use palette_maas::driver::ClusterFile;
+    /// use palette_maas::driver::ClusterDocument;
     ///
-    /// let cluster = ClusterFile::read("cluster.yaml")?;
+    /// let cluster = ClusterDocument::read("cluster.yaml")?;
     /// let report = driver.check(&cluster).await;
     /// println!("{report}");
     /// report.into_result()?;
@@ -274,14 +267,6 @@ impl Driver {
         options: &ApplyOptions,
     ) -> Operation<D::Applied> {
         document.apply_with(self, options)
-    }
-
-    /// Starts to create a cluster that must not exist yet, and returns its UID without waiting.
-    ///
-    /// # Errors
-    /// The errors of [`Driver::apply`].
-    pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
-        start_submission(&self.context, (document, positions).into())
     }
 
     /// Returns the plan for [`Driver::scale`], without changing anything.
@@ -348,8 +333,8 @@ impl Driver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if either profile does not exist, or any client error.
     pub async fn profile_options(
         &self,
-        from: &ClusterDocument,
-        to: &ClusterDocument,
+        from: &spec::ClusterDocument,
+        to: &spec::ClusterDocument,
     ) -> Result<ProfilesOptions, Error> {
         build_profile_update_request(&self.context, from, to).await
     }
@@ -442,7 +427,10 @@ impl Driver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
-    pub fn describe<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+    pub fn describe<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<spec::ClusterDocument, Error>> {
         Box::pin(export_document(&self.context, name, Overrides::Values))
     }
 
@@ -453,7 +441,7 @@ impl Driver {
     pub fn describe_with_patches<'a>(
         &'a self,
         name: &'a str,
-    ) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+    ) -> BoxFuture<'a, Result<spec::ClusterDocument, Error>> {
         Box::pin(export_document(&self.context, name, Overrides::Patches))
     }
 
@@ -466,7 +454,7 @@ impl Driver {
     pub fn describe_for_cluster_api<'a>(
         &'a self,
         name: &'a str,
-    ) -> BoxFuture<'a, Result<ClusterDocument, Error>> {
+    ) -> BoxFuture<'a, Result<spec::ClusterDocument, Error>> {
         Box::pin(export_cluster_api_document(&self.context, name))
     }
 
@@ -494,7 +482,7 @@ impl Driver {
     ///
     /// # Errors
     /// Any error from the MAAS or Palette client.
-    pub async fn observe(&self, document: &ClusterDocument) -> Result<World, Error> {
+    pub async fn observe(&self, document: &spec::ClusterDocument) -> Result<World, Error> {
         fetch_planning_input(&self.context, document).await
     }
 
@@ -684,9 +672,17 @@ impl Driver {
 
     pub(crate) fn assess<'a>(
         &'a self,
-        cluster: &'a ClusterFile,
+        cluster: &'a ClusterDocument,
     ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
         assess_apply(&self.context, cluster.into())
+    }
+
+    pub(crate) fn check_gateway<'a>(
+        &'a self,
+        gateway: &'a GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(preflight_gateway(&self.context, gateway, positions))
     }
 
     pub(crate) fn assess_gateway<'a>(
@@ -712,174 +708,11 @@ impl Driver {
         start_deletion(&self.context, name, DeletionMode::DeleteOrAbort)
     }
 
-    /// Starts the operation called `name` with JSON arguments. [`AnyDriver::start`] lists the operations.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments.
-    pub fn start(&self, name: &str, given: Value) -> Result<Operation<String>, Error> {
-        let driver = AnyDriver::Clusters(Box::new(self.clone()));
-        start_operation_without_hooks(&driver, name, given)
-    }
-
-    /// Runs the query called `name` with JSON arguments. [`AnyDriver::ask`] lists the queries.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
-    /// errors of the method with that name.
-    pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
-        let driver = AnyDriver::Clusters(Box::new(self.clone()));
-        Box::pin(async move { driver.ask(name, given).await })
-    }
-
     /// Returns whether the cluster with this UID has nodes, and they are not in another MAAS region.
     #[doc(hidden)]
     pub fn has_nodes_in_region<'a>(&'a self, uid: &'a str) -> BoxFuture<'a, Result<bool, Error>> {
         let nodes = list_local_nodes(&self.context, &self.context.palette, uid);
         Box::pin(async { Ok(!nodes.await?.is_empty()) })
-    }
-}
-
-// `check`, `preview` and `apply` supersede these methods, which existing code may still call.
-#[doc(hidden)]
-impl Driver {
-    /// Checks a cluster that must not exist yet. Prefer [`Driver::check`], which also accepts an existing cluster.
-    ///
-    /// This method never fails: a read error is reported as a finding. `positions` gives findings their line numbers.
-    /// Pass the default value if the document was not parsed from text.
-    pub fn preflight<'a>(
-        &'a self,
-        document: &'a ClusterDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_cluster(
-            &self.context,
-            (document, positions).into(),
-        ))
-    }
-
-    /// Creates a cluster that must not exist yet, and waits for it. Prefer [`Driver::apply`], which can also resume.
-    ///
-    /// Nothing is sent unless [`Driver::preflight`] and the engine accept the document. The named cloud account is
-    /// reused if it has the same MAAS URL and gateway, and created if it is missing. If a response is lost, the driver
-    /// searches for the resource by name and does not repeat the request.
-    ///
-    /// # Errors
-    /// [`Operation::created`] lists the resources that exist after an error.
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all findings in its details.
-    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
-    /// - [`OutcomeUnknown`](sdk_transport::ErrorKind::OutcomeUnknown) if a resource may exist but was not found.
-    /// - Any client error.
-    pub fn create(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-    ) -> Operation<CreatedCluster> {
-        start_cluster_creation(&self.context, (document, positions).into())
-    }
-
-    /// Returns the plan for [`Driver::update`]. Prefer [`Driver::preview`], which also accepts a new cluster.
-    ///
-    /// The plan follows Palette's rules (`cluster_api`), and includes the alternative strategy for comparison.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the code of the rule, such as `E_NOT_FOUND` or
-    /// `E_UPDATE_WHILE_PROVISIONING`, or any client error. `E_UNSUPPORTED` lists each unsupported [`Edit`](crate::Edit)
-    /// under `problems` in the details, with its location and a manual alternative.
-    pub async fn preview_update<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-    ) -> Result<UpdatePreview, Error> {
-        preview_cluster_update(&self.context, document.into()).await
-    }
-
-    /// Updates an existing cluster, and waits for it. Prefer [`Driver::apply`], which replaces no node without approval.
-    ///
-    /// If nothing differs, this still waits for an unfinished creation or update. Profiles and pools are sent whole.
-    /// Palette runs the rolling update itself; the engine's actions are only a prediction.
-    ///
-    /// # Errors
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, before any change.
-    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
-    /// - The errors of [`Driver::preview_update`].
-    pub fn update<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-        options: &UpdateOptions,
-    ) -> Operation<UpdatedCluster> {
-        start_update(&self.context, document.into(), options.clone())
-    }
-
-    /// Checks a gateway document with separate positions. Prefer [`Driver::check`], which does the same.
-    ///
-    /// For an existing gateway, checks what [`Driver::install_gateway`] would add. This method never fails: a read
-    /// error is reported as a finding. `positions` gives findings their line numbers.
-    pub fn preflight_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_gateway(&self.context, gateway, positions))
-    }
-
-    /// Plans a gateway document with separate positions. Prefer [`Driver::preview`], which does the same.
-    ///
-    /// # Errors
-    /// Any error from the MAAS or Palette client.
-    pub fn preview_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(async { Ok(self.assess_gateway(gateway, positions).await?.preview) })
-    }
-
-    /// Installs a gateway, which takes about 40 minutes. Prefer [`Driver::apply`], which replaces no node without approval.
-    ///
-    /// You provide a bootstrap cluster that reaches Palette and MAAS, for example with `kind create cluster`. The
-    /// driver writes the file `manifest`, readable only by its owner, and emits
-    /// [`ApplyManifest`](crate::EventKind::ApplyManifest). Apply the file to the bootstrap cluster. Palette then moves
-    /// the gateway to MAAS machines.
-    ///
-    /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
-    /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
-    ///
-    /// This call replaces the nodes of a running gateway **without approval**.
-    ///
-    /// # Errors
-    /// - The findings of [`Driver::preflight_gateway`], before any change.
-    /// - `E_PCG_SHRINK` for a smaller size, and `E_UNSUPPORTED` for a change to a fixed field such as the domain.
-    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout) with the last observed state, or any client error.
-    pub fn install_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-    ) -> Operation<InstalledGateway> {
-        let options = UpdateOptions::default();
-        start_gateway_install(
-            "install_gateway",
-            &self.context,
-            gateway,
-            positions,
-            manifest.into(),
-            options,
-        )
-    }
-
-    /// Applies a gateway document with separate positions. Prefer [`Driver::apply`], which does the same.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED` and the affected nodes, before any change,
-    /// and the errors of [`Driver::install_gateway`].
-    pub fn apply_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-        options: &ApplyOptions,
-    ) -> Operation<InstalledGateway> {
-        let operation = self.start_gateway_apply(gateway, positions, manifest.into(), options);
-        self.run_alone(operation, &gateway.name)
     }
 
     /// Returns the operation that the runner runs for a gateway's document.
@@ -890,14 +723,7 @@ impl Driver {
         manifest: PathBuf,
         options: &ApplyOptions,
     ) -> Operation<InstalledGateway> {
-        start_gateway_install(
-            "apply",
-            &self.context,
-            gateway,
-            positions,
-            manifest,
-            options.into(),
-        )
+        start_gateway_install(&self.context, gateway, positions, manifest, options.into())
     }
 
     /// Returns the operation that the runner runs for a cluster's document.

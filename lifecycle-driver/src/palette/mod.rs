@@ -16,21 +16,17 @@ mod profile_document;
 mod store;
 
 pub use self::cluster_or_gateway::ClusterOrGateway;
-pub use self::commands::create::CreatedCluster;
 pub use self::commands::list::is_update_unfinished;
 pub use self::commands::scale::select_pool_to_scale;
-pub use self::commands::update::UpdatedCluster;
 pub(crate) use self::context::PlannedProfile;
-pub use self::execute::repave::UpdateOptions;
 pub(crate) use self::observe::nodes::to_observed_node;
 pub(crate) use self::observe::profiles::versions::{parse_version, unwritten_version_warning};
 pub(crate) use self::observe::project::project_uid_and_name;
 pub(crate) use self::optional_routes::is_route_unavailable;
-pub use self::plan::update::UpdatePreview;
 pub use self::plan::zones::list_feasible_zones;
 pub(crate) use self::profile_document::plan_profile;
 pub use self::profile_document::{
-    AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfileFile, ProfilePreview,
+    AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfileDocument, ProfilePreview,
     ProfileSelector,
 };
 pub(crate) use self::store::profiles::ProfileEntry;
@@ -46,7 +42,7 @@ fn counted(count: usize, noun: &str) -> String {
 
 /// Checks, creates, updates and deletes Palette clusters on the machines of one MAAS region.
 ///
-/// Describe the cluster in a document and read it with [`ClusterFile`](crate::ClusterFile). Then call
+/// Describe the cluster in a document and read it with [`ClusterDocument`](crate::ClusterDocument). Then call
 /// [`check`](Self::check) to validate it, [`preview`](Self::preview) to see the plan, and [`apply`](Self::apply) to
 /// make the changes. Methods that make changes return an [`Operation`](crate::Operation).
 ///
@@ -55,13 +51,13 @@ fn counted(count: usize, noun: &str) -> String {
 ///
 /// ```
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette, sdk_transport::Error}; }
-/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+/// use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
 /// use palette_maas::{Error, maas, palette};
 ///
 /// async fn create_cluster(maas: maas::Client, palette: palette::Client, maas_api_key: &str) -> Result<(), Error> {
 ///     // Palette stores this key in the cloud account that the driver creates.
-///     let driver = Driver::new(maas, palette).account_api_key(maas_api_key);
-///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     let driver = Driver::new(maas, palette).maas_api_key(maas_api_key);
+///     let cluster = ClusterDocument::read("cluster.yaml")?;
 ///     println!("{}", driver.preview(&cluster).await?);
 ///     println!("{}", driver.apply(&cluster, &ApplyOptions::new()).await?);
 ///     Ok(())

@@ -64,7 +64,7 @@ impl ReplacementTargets {
         let approved: BTreeMap<&str, &str> =
             parts.filter_map(|part| part.split_once('=')).collect();
         let is_approved = |(pool, revision): (&String, &String)| {
-            // The annotation of an earlier release has no labels and taints.
+            // A stored approval can lack the hash of the labels and taints.
             let forms = [Some(&**revision), revision.split(SETTINGS_SEPARATOR).next()];
             approved
                 .get(&**pool)
@@ -85,11 +85,9 @@ impl fmt::Display for ReplacementTargets {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// What an operation does about a replacement that is not approved.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ApprovalPolicy {
-    /// Proceed, and wait if Palette requires approval.
-    #[default]
-    Proceed,
     /// Wait if Palette requires approval, and fail otherwise.
     WaitForPalette,
     Fail,
@@ -105,7 +103,6 @@ pub(crate) struct ApprovalNeeds {
 impl ApprovalPolicy {
     pub(crate) const fn allows_change(self, needs: ApprovalNeeds) -> bool {
         match self {
-            Self::Proceed => true,
             // Palette must hold the change for approval before it replaces the first node.
             Self::WaitForPalette => {
                 !needs.replaces_nodes
@@ -124,7 +121,7 @@ impl ApprovalPolicy {
                     "; Palette may not hold this kind of change for approval"
                 ]
             }
-            Self::Proceed | Self::Fail => {
+            Self::Fail => {
                 message![
                     "approve the replacement with ",
                     Suggestion::Option("approve_repave")
@@ -203,7 +200,6 @@ mod tests {
                 "{change}"
             );
             assert_eq!(ApprovalPolicy::Fail.allows_change(needs), ends, "{change}");
-            assert!(ApprovalPolicy::Proceed.allows_change(needs), "{change}");
         }
     }
 

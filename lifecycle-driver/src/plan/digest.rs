@@ -45,7 +45,7 @@ impl DocumentDigest {
         self.sizes = (!sizes.is_empty()).then(|| fingerprint(sizes));
     }
 
-    /// Returns whether `wanted` is the same document. A plan from an earlier release does not bind the sizes.
+    /// Returns whether `wanted` is the same document. A digest without `sizes` does not bind them.
     pub(super) fn accepts(&self, wanted: &Self) -> bool {
         (&self.content, self.is_keyed) == (&wanted.content, wanted.is_keyed)
             && (self.sizes.is_none() || self.sizes == wanted.sizes)

@@ -39,6 +39,13 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
     preview_update(world, target, &|| false)
 }
 
+/// Returns a feasible plan without steps.
+pub(crate) fn empty_plan() -> Plan {
+    let mut plan = Plan::default();
+    plan.feasible = true;
+    plan
+}
+
 /// Runs a long computation on a blocking thread, so that signals are still handled. Dropping the future cancels it.
 #[doc(hidden)]
 pub async fn run_cancellable<T: Send + 'static>(

@@ -31,7 +31,7 @@ pub enum Purpose {
 }
 
 /// A resource in use that an operation may release, redeploy or delete.
-#[data(exhaustive, Eq, PartialOrd, Ord)]
+#[data(Eq, PartialOrd, Ord)]
 pub struct AffectedResource {
     /// The kind of resource.
     pub kind: ResourceKind,
@@ -330,7 +330,7 @@ impl OperationPlan {
         settings.any(|settings| settings.new.contains_key(&path))
     }
 
-    /// Removes the repeated replacements that this plan allows without a count, as earlier releases did for Cluster API.
+    /// Removes the repeated replacements that a Cluster API plan without `max_replaced` allows.
     pub(super) fn without_uncounted_repeats(&self, needed: &Self) -> Self {
         let mut counted = needed.clone();
         for (pool, repeats) in &needed.chosen {

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, Plan, Verb, cluster_pool_key};
 
 use crate::inventory::is_free;
@@ -10,16 +9,16 @@ use crate::status::{Status, count};
 use crate::{Difference, Figure};
 
 /// The measurable figures of an operation, either planned or observed.
-#[data(exhaustive, Default, Eq)]
-pub struct Figures {
+#[derive(Clone, Debug, Default)]
+struct Figures {
     /// The duration in seconds.
-    pub duration_s: u32,
+    duration_s: u32,
     /// The maximum number of machines allocated at once, by `"cluster/pool"`.
-    pub peak_machines: BTreeMap<String, u32>,
+    peak_machines: BTreeMap<String, u32>,
     /// The minimum number of available nodes, by `"cluster/pool"`.
-    pub min_available: BTreeMap<String, u32>,
+    min_available: BTreeMap<String, u32>,
     /// The number of new nodes, by `"cluster/pool"`.
-    pub new_nodes: BTreeMap<String, u32>,
+    new_nodes: BTreeMap<String, u32>,
 }
 
 impl Figures {
@@ -30,17 +29,6 @@ impl Figures {
             (Figure::NewNodes, &self.new_nodes),
         ]
     }
-}
-
-/// The planned and observed figures of an operation.
-#[data(exhaustive, Default, Eq)]
-pub struct Comparison {
-    /// The planned figures, with median durations.
-    pub planned: Figures,
-    /// The observed figures.
-    pub observed: Figures,
-    /// The figures that differ.
-    pub differences: Vec<Difference>,
 }
 
 #[derive(Clone, Debug)]
@@ -95,9 +83,9 @@ impl FiguresRecorder {
             u32::try_from(status.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
     }
 
-    pub(crate) fn compare_with_plan(&self, plan: &Plan) -> Comparison {
+    pub(crate) fn compare_with_plan(&self, plan: &Plan) -> Vec<Difference> {
         let planned = planned_counts_and_duration(plan);
-        let observed = self.figures.clone();
+        let observed = &self.figures;
 
         let mut differences = Vec::new();
         let figures = std::iter::zip(planned.pool_counts(), observed.pool_counts());
@@ -127,11 +115,7 @@ impl FiguresRecorder {
             });
         }
 
-        Comparison {
-            planned,
-            observed,
-            differences,
-        }
+        differences
     }
 }
 

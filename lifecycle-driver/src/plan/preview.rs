@@ -21,7 +21,7 @@ use crate::warning_codes::NODE_NOT_READY;
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
-#[data(exhaustive, Default)]
+#[data(Default)]
 pub struct ClusterPreview {
     /// The cluster's name.
     pub name: String,
@@ -159,10 +159,12 @@ impl ClusterPreview {
         view.project.clone_from(&self.project);
         view.needs_approval = self.needs_approval;
         view.is_repave = self.needs_approval;
-        let bootstrap = self
-            .agreement
-            .as_ref()
-            .and_then(|saved| saved.settings()?.get(super::settings::BOOTSTRAP_CLUSTER));
+        let bootstrap = self.agreement.as_ref().and_then(|saved| {
+            saved
+                .settings
+                .as_ref()?
+                .get(super::settings::BOOTSTRAP_CLUSTER)
+        });
         view.notes.extend(bootstrap.map(|address| {
             format!("The registration manifest is applied to the bootstrap cluster {address}.")
         }));
@@ -360,24 +362,13 @@ pub struct ApplyOptions {
     /// Wait for approval in Palette. Only a profile change is certain to wait for it, so other changes that replace
     /// nodes still need `approve_repave`.
     pub wait_for_approval: bool,
-    /// Start although the plan has a blocker, such as too few machines. Palette then waits until the blocker is
-    /// resolved.
-    #[doc(hidden)]
-    #[serde(alias = "ignore_blockers")]
-    pub despite_blockers: bool,
-}
-
-impl ApplyOptions {
-    /// Starts although the plan has a blocker, such as too few machines or a finding of Palette's validation. No safety
-    /// guard is skipped.
-    #[must_use]
-    pub fn ignore_blockers(self, value: bool) -> Self {
-        self.despite_blockers(value)
-    }
+    /// Start although the plan has a blocker, such as too few machines or a finding of Palette's validation. Palette
+    /// then waits until the blocker is resolved. No safety guard is skipped.
+    pub ignore_blockers: bool,
 }
 
 /// The result of applying a cluster document.
-#[data(exhaustive)]
+#[data]
 pub struct AppliedCluster {
     /// The cluster's name.
     pub name: String,
@@ -387,7 +378,7 @@ pub struct AppliedCluster {
     pub is_new: bool,
     /// The changes made to an existing cluster. Empty if it was up to date.
     pub changes: Vec<Change>,
-    /// Warnings from planning. See [`UpdatePreview::warnings`](crate::UpdatePreview::warnings).
+    /// Risks, document fields that had no effect, and changes that other clients made during the operation.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
     /// The duration in seconds, on the driver's clock.

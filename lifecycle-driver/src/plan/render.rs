@@ -298,6 +298,11 @@ impl PlanView {
         &mut self.problems
     }
 
+    pub(crate) fn with_warnings(mut self, warnings: &[Problem]) -> Self {
+        self.problems.extend_from_slice(warnings);
+        self
+    }
+
     /// Keeps only the problems that a front end has not shown yet.
     pub fn retain_problems(&mut self, is_new: impl FnMut(&Problem) -> bool) {
         self.problems.retain(is_new);
@@ -528,10 +533,8 @@ mod tests {
 
     #[test]
     fn capacity_problem_is_reported_once() {
-        let plan = Plan {
-            risks: vec![Finding::new(Code::Capacity, "", "engine")],
-            ..Plan::default()
-        };
+        let mut plan = Plan::default();
+        plan.risks = vec![Finding::new(Code::Capacity, "", "engine")];
         let checked = [Problem::new(Code::Capacity, "/workers/0", "check")];
         let admitted = [Problem::new(Code::Capacity, "/workers/0", "engine")];
         for (blockers, warnings) in [

@@ -44,7 +44,7 @@ impl PoolSize {
 
     /// Describes the nodes in use that the pool's replacement would remove, although the plan does not list them.
     ///
-    /// A plan from an earlier release does not say which pools it replaces more than once, so only its sizes count.
+    /// A plan without `max_replaced` does not say which pools it replaces more than once, so only its sizes count.
     fn describe_unlisted_nodes(
         &self,
         approved: &OperationPlan,

@@ -1,7 +1,7 @@
 //! The stored form of a plan, and its conversion to and from the [`OperationPlan`] with which the driver computes.
 //!
-//! Programs build a `SavedPlan` with a struct literal, so it cannot gain a field. Newer facts are encoded in its
-//! `document` and its settings, and only this file knows how.
+//! The format encodes some facts in `document` and among the settings, and only this file knows how. The checksum
+//! covers the order of the fields.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ const UNCHECKED: &str = "unchecked";
 
 /// A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
 /// A preview produces it, and `plan` restricts an operation to it.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct SavedPlan {
     /// The format version, currently 1.
     pub version: u32,
@@ -38,16 +38,13 @@ pub struct SavedPlan {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
     /// The endpoints that the plan is valid for.
-    #[serde(
-        flatten,
-        serialize_with = "super::endpoints::serialize_with_settings",
-        deserialize_with = "super::endpoints::deserialize_with_settings"
-    )]
-    #[cfg_attr(
-        feature = "schema",
-        schemars(with = "super::endpoints::PlaceAndSettings")
-    )]
     pub place: Endpoints,
+    /// The settings that may change, and the versions that names resolved to. A value that may be secret is `changed`.
+    /// Absent in a plan that does not restrict settings.
+    pub settings: Option<BTreeMap<String, String>>,
+    /// The value that each setting had at planning, followed by those of intermediate steps. A value that may be secret is
+    /// a digest. Absent in a plan that does not restrict the present values.
+    pub earlier_values: Option<BTreeMap<String, Vec<String>>>,
     /// A fingerprint of the document or options that the plan was made for.
     pub document: String,
     /// The UID of the cluster or gateway, if it exists.
@@ -67,20 +64,6 @@ pub struct SavedPlan {
 }
 
 impl SavedPlan {
-    /// Returns the settings that may change, and the versions that names resolved to, by path. A value that may be
-    /// secret is `changed`. Returns `None` for a plan that does not restrict settings, such as one of an earlier release.
-    #[must_use]
-    pub const fn settings(&self) -> Option<&BTreeMap<String, String>> {
-        self.place.approved_settings.as_ref()
-    }
-
-    /// Returns the value that each setting had at planning, followed by those of intermediate steps. A value that may be
-    /// secret is a digest. Returns `None` for a plan that does not restrict the present values.
-    #[must_use]
-    pub const fn earlier_values(&self) -> Option<&BTreeMap<String, Vec<String>>> {
-        self.place.earlier_values.as_ref()
-    }
-
     /// Returns the number of in-use machines that are released or redeployed. Restarted machines do not count.
     #[must_use]
     pub fn machines_lost(&self) -> u32 {
@@ -105,11 +88,6 @@ impl SavedPlan {
                 supported: VERSION,
             })
         };
-        let place = Endpoints {
-            approved_settings: None,
-            earlier_values: None,
-            ..self.place.clone()
-        };
         let mut plan = OperationPlan {
             id: self.id.clone(),
             defect,
@@ -120,17 +98,17 @@ impl SavedPlan {
             staying: self.staying.clone(),
             chosen: self.chosen.clone(),
             taken: self.taken.clone(),
-            binds_earlier_values: self.earlier_values().is_some(),
-            ..OperationPlan::new(self.purpose, &self.name, place, String::new())
+            binds_earlier_values: self.earlier_values.is_some(),
+            ..OperationPlan::new(self.purpose, &self.name, self.place.clone(), String::new())
         };
 
-        if let Some(entries) = self.settings() {
+        if let Some(entries) = &self.settings {
             let mut settings = PlannedSettings::default();
             settings.new.clone_from(entries);
             settings
                 .new
                 .retain(|path, value| !plan.decode_fact(path, value));
-            settings.earlier = self.earlier_values().cloned().unwrap_or_default();
+            settings.earlier = self.earlier_values.clone().unwrap_or_default();
             plan.settings = Some(settings);
         }
         plan
@@ -150,12 +128,9 @@ impl OperationPlan {
             id: String::new(),
             purpose: self.purpose,
             name: self.name,
-            place: Endpoints {
-                approved_settings: has_entries.then_some(entries),
-                earlier_values: (has_entries && self.binds_earlier_values)
-                    .then_some(settings.earlier),
-                ..self.place
-            },
+            place: self.place,
+            settings: has_entries.then_some(entries),
+            earlier_values: (has_entries && self.binds_earlier_values).then_some(settings.earlier),
             document: encode_document(&self.document),
             uid: self.uid,
             lost: self.lost,
@@ -248,7 +223,7 @@ mod tests {
 
         assert_eq!(saved.document, "keyed:a+b");
         assert_eq!(
-            json!(saved.settings()),
+            json!(saved.settings),
             json!({
                 "pools/web/labels/max_replaced": "2",
                 "pools/web/max_replaced": "5",

@@ -116,7 +116,7 @@ impl PlanView {
     }
 }
 
-/// Returns nothing for a plan that releases no machine, or that an earlier release has saved.
+/// Returns nothing for a plan that releases no machine, or that does not record the erasure.
 fn describe_erasure(saved: &OperationPlan) -> Option<String> {
     let settings = saved.settings.as_ref();
     let settings = &settings.filter(|_| !saved.turnover().is_empty())?.new;

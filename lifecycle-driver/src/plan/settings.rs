@@ -215,7 +215,7 @@ impl PlannedSettings {
         self
     }
 
-    /// Omits the entries that earlier releases did not record, and that their plans therefore allow.
+    /// Omits the entries that a plan without `earlier_values` does not record, and therefore allows.
     pub(super) fn without_newer_entries(mut self) -> Self {
         self.new.retain(|path, _| {
             !matches!(split_pool_path(path), Some((_, ERASE | BOUNDS)))
@@ -286,7 +286,7 @@ fn describe_other_new_value(path: &str, value: &str, planned: Option<&String>) -
         // The image is no change of its own, and the unplanned allocation is reported.
         (None, _) if matches!(split_pool_path(path), Some((_, "image"))) => None,
         (Some(planned), _) if planned == value || planned == KNOWN_AFTER_APPLY => None,
-        // Earlier releases recorded no new values for Cluster API. The document fixes them.
+        // A stored Cluster API plan can lack the new values. The document fixes them.
         (Some(planned), _) if planned == CHANGED && path.starts_with("objects/") => None,
         (_, ADDED) => Some(format!("add {name}")),
         (_, REMOVED) => Some(format!("remove {name}")),

@@ -29,24 +29,11 @@ pub use self::commands::service_targets::ServiceTargets;
 #[doc(hidden)]
 pub use self::commands::service_targets::{InterruptedWork, restore_after_failed_plan};
 pub use self::commands::watch::PoolsSource;
-pub use self::context::document::{PoolsFile, PoolsFile as PoolsDocument};
+pub use self::context::document::PoolsDocument;
 pub use self::context::error_codes::CODES;
 pub use self::context::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::machine_queries::{addresses_of, agent_name_of, owner_of};
-
-// Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
-#[doc(hidden)]
-pub type RepairedServers = RepairedMachines;
-#[doc(hidden)]
-pub type SilentServer = UnhealthyMachine;
-
-// Former names, which existing code may still use.
-#[doc(hidden)]
-pub use self::{
-    HookReplies as Answers, HookRequest as Question, HookedOperation as Asking,
-    OperationItem as Told, ServiceTargets as Servers, rename_annotations as rename_notes,
-};
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -209,7 +196,7 @@ impl PoolDriver {
     /// Checks whether [`apply`](Self::apply) could apply a document, and reports all problems. Changes nothing.
     ///
     /// It never fails: errors are reported as failed checks.
-    pub fn check<'a>(&'a self, file: &'a PoolsFile) -> BoxFuture<'a, Preflight> {
+    pub fn check<'a>(&'a self, file: &'a PoolsDocument) -> BoxFuture<'a, Preflight> {
         Box::pin(check_document(&self.context, file))
     }
 
@@ -219,13 +206,13 @@ impl PoolDriver {
     /// Errors of the MAAS client. Problems that prevent the plan are listed in [`PoolsPreview::blockers`].
     pub fn preview<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
     ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
         preview_apply(&self.context, file)
     }
 
     /// Returns the operation that the runner runs for [`apply`](Self::apply).
-    pub(crate) fn start_apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
+    pub(crate) fn start_apply(&self, file: &PoolsDocument) -> Operation<AppliedPools> {
         let ctx = self.context.clone();
         let file = file.clone();
         let supervisor =
@@ -259,7 +246,7 @@ impl PoolDriver {
     pub fn preview_delete<'a>(
         &'a self,
         name: &'a str,
-        file: Option<&'a PoolsFile>,
+        file: Option<&'a PoolsDocument>,
     ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
         Box::pin(preview_delete(&self.context, name, file))
     }
@@ -282,7 +269,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
-    pub fn destroy(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
+    pub fn destroy(&self, file: &PoolsDocument) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
         let file = file.clone();
         let supervisor =
@@ -375,7 +362,7 @@ impl PoolDriver {
     /// MAAS client. Problems with the machines are listed in [`AdoptionPreview::blockers`].
     pub fn preview_adopt<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptionPreview, Error>> {
         Box::pin(async {
@@ -395,7 +382,7 @@ impl PoolDriver {
     /// The errors and blockers of [`preview_adopt`](Self::preview_adopt), before anything is written.
     pub fn adopt<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptedMachines, Error>> {
         Box::pin(adopt_machines(&self.context, file, options))
@@ -530,7 +517,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_service`].
     pub fn preview_service<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_service(options).await })
@@ -540,7 +527,11 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of [`ServiceTargets::service`].
-    pub fn service(&self, file: &PoolsFile, options: &ServiceOptions) -> Operation<ServicedPools> {
+    pub fn service(
+        &self,
+        file: &PoolsDocument,
+        options: &ServiceOptions,
+    ) -> Operation<ServicedPools> {
         self.service_targets(file).service(options)
     }
 
@@ -549,7 +540,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
-    pub async fn status_with_checks(&self, file: &PoolsFile) -> Result<Status, Error> {
+    pub async fn status_with_checks(&self, file: &PoolsDocument) -> Result<Status, Error> {
         let ctx = &self.context.for_command();
         check_pools_exist(ctx, &file.document.name).await?;
         Box::pin(read_checked_status(ctx, file)).await
@@ -561,7 +552,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_repair`].
     pub fn preview_repair<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_repair(options).await })
@@ -571,7 +562,11 @@ impl PoolDriver {
     ///
     /// # Errors
     /// Errors of [`ServiceTargets::repair`].
-    pub fn repair(&self, file: &PoolsFile, options: &RepairOptions) -> Operation<RepairedMachines> {
+    pub fn repair(
+        &self,
+        file: &PoolsDocument,
+        options: &RepairOptions,
+    ) -> Operation<RepairedMachines> {
         self.service_targets(file).repair(options)
     }
 
@@ -587,7 +582,7 @@ impl PoolDriver {
         Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
     }
 
-    pub(crate) fn service_targets(&self, file: &PoolsFile) -> ServiceTargets {
+    pub(crate) fn service_targets(&self, file: &PoolsDocument) -> ServiceTargets {
         ServiceTargets::for_pools(&self.context, file)
     }
 
@@ -601,7 +596,7 @@ impl PoolDriver {
 
     pub(crate) fn assess<'a>(
         &'a self,
-        file: &'a PoolsFile,
+        file: &'a PoolsDocument,
     ) -> BoxFuture<'a, Result<Assessment<PoolsPreview>, Error>> {
         assess_apply(&self.context, file)
     }

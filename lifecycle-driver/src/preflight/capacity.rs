@@ -34,18 +34,16 @@ pub(crate) fn check_pool_capacity(
         let message = format!(
             "not enough machines for pool \"{name}\"{scope}: need {need}, found {available}"
         );
-        let finding = found.shortage(pool, format!("{path}/size"));
-        Finding { message, ..finding }.arg("missing", found.missing())
+        let mut finding = found.shortage(pool, format!("{path}/size"));
+        finding.message = message;
+        finding.arg("missing", found.missing())
     } else if needs_spare && found.spare == 0 {
         let message = format!(
             "pool \"{name}\"{scope} has no spare machine, so a rolling update would wait for one"
         );
-        let finding = Finding::new(Code::NoSpare, format!("{path}/rolling_update"), message);
-        Finding {
-            args: found.args(pool),
-            ..finding
-        }
-        .hint("add a matching machine, or set `rolling_update: contract_first`")
+        let mut finding = Finding::new(Code::NoSpare, format!("{path}/rolling_update"), message);
+        finding.args = found.args(pool);
+        finding.hint("add a matching machine, or set `rolling_update: contract_first`")
     } else {
         return None;
     };

@@ -17,11 +17,10 @@ pub(crate) fn machines_matching_sent_constraints<'m>(
 }
 
 fn without_unsent_constraints(pool: &PoolSpec) -> PoolSpec {
-    PoolSpec {
-        min_disk_gb: 0,
-        arch: None,
-        ..pool.clone()
-    }
+    let mut spec = pool.clone();
+    spec.min_disk_gb = 0;
+    spec.arch = None;
+    spec
 }
 
 /// Returns the constraints that reach MAAS with every version of Palette or of the Cluster API provider.

@@ -103,7 +103,7 @@ pub enum CheckOutcome {
 }
 
 /// The result of one preflight check.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Check {
     /// The subject of the check.
     pub name: CheckName,
@@ -156,7 +156,7 @@ impl Check {
 }
 
 /// The results of [`Driver::check`](crate::Driver::check).
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct Preflight {
     /// Whether no check found an error.
     pub ok: bool,

@@ -1,7 +1,7 @@
 //! Checks a cluster's address ranges against the subnets in MAAS.
 
 use lifecycle_core::spec::{ClusterDocument, document_path};
-use lifecycle_core::{Code, Desired, NetworkInput, NetworkOwner, Policy, plan_network};
+use lifecycle_core::{Code, NetworkInput, NetworkOwner, Policy, plan_network};
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
@@ -35,15 +35,11 @@ pub(crate) fn check_network(
         problems.push(Problem::new(Code::NotFound, "/network/machine_subnet", message).hint(hint));
     }
 
-    let desired = Desired {
-        clusters: vec![plan],
-        ..Desired::default()
-    };
-    let planned = plan_network(&NetworkInput {
-        desired,
-        subnets,
-        policy: policy.clone(),
-    });
+    let mut input = NetworkInput::default();
+    input.desired.clusters = vec![plan];
+    input.subnets = subnets;
+    input.policy = policy.clone();
+    let planned = plan_network(&input);
     for mut finding in planned.findings {
         finding.path = document_path(&finding.path);
         let problem = Problem::from(finding);

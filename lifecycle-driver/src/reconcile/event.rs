@@ -19,7 +19,7 @@ pub(crate) const SCRIPT_OUTPUT_LINE: &str = "\n    ";
 /// The JSON form is one flat object:
 /// `{"at_ms":1767225600000,"kind":"node","node":"…","pool":"workers","state":"Running","ready":true}`. Readers must
 /// skip kinds that they do not know.
-#[data(exhaustive)]
+#[data]
 pub struct Event {
     /// Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time.
     pub at_ms: Millis,
@@ -365,7 +365,7 @@ pub enum Figure {
 }
 
 /// A figure whose observed value differs from the plan.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Difference {
     /// The figure that differs.
     pub figure: Figure,

@@ -35,10 +35,10 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// ```
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, sdk_transport::Error}; }
 /// use palette_maas::Error;
-/// use palette_maas::driver::{ApplyOptions, ClusterFile, Driver};
+/// use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
 ///
 /// async fn apply_with_progress(driver: Driver) -> Result<(), Error> {
-///     let cluster = ClusterFile::read("cluster.yaml")?;
+///     let cluster = ClusterDocument::read("cluster.yaml")?;
 ///     let mut operation = driver.apply(&cluster, &ApplyOptions::new());
 ///     while let Some(event) = operation.next().await {
 ///         println!("{event}");
@@ -59,7 +59,7 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// #     let palette = palette_client::Client::builder(bed.palette_url()).api_key(bed.palette_api_key());
 /// #     let palette = palette.project("Default").clock(clock.clone()).build()?;
 /// #     let maas = maas.clock(clock).build()?;
-/// #     Ok(apply_with_progress(Driver::new(maas, palette).account_api_key(bed.maas_api_key())).await?)
+/// #     Ok(apply_with_progress(Driver::new(maas, palette).maas_api_key(bed.maas_api_key())).await?)
 /// # }
 /// ```
 #[must_use = "an operation does nothing unless it is polled"]
@@ -81,7 +81,7 @@ impl<T> Operation<T> {
         T: Send + 'static,
     {
         let (sender, events) = mpsc::unbounded_channel();
-        let reporter = Reporter::new(supervisor.action, supervisor.clock.clone(), sender);
+        let reporter = Reporter::new(supervisor.clock.clone(), sender);
         let remainder = Arc::clone(&reporter.remainder);
         let has_waited = Arc::clone(&reporter.has_waited);
         let unread = reporter.unread.clone();

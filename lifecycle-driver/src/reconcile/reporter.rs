@@ -8,7 +8,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use lifecycle_core::{Code, Millis, ms_of};
 use sdk_transport::slots::{UnreadEvents, yield_to_reader};
-use sdk_transport::{Clock, Error, Suggestion, deadline};
+use sdk_transport::{Clock, Error, deadline};
 use tokio::sync::mpsc;
 
 use super::remainder::{Remainder, SharedRemainder, lock_remainder};
@@ -34,8 +34,6 @@ pub(crate) struct LocalTimestamp(Timestamp);
 /// The handle through which an operation emits events, records created resources and tracks its time.
 #[derive(Clone)]
 pub(crate) struct Reporter {
-    /// The name of the driver method that has started the operation.
-    action: &'static str,
     clock: Clock,
     started: Arc<OnceLock<LocalTimestamp>>,
     eta_ms: Arc<Mutex<Option<Millis>>>,
@@ -50,13 +48,8 @@ pub(crate) struct Reporter {
 }
 
 impl Reporter {
-    pub(super) fn new(
-        action: &'static str,
-        clock: Clock,
-        sender: mpsc::UnboundedSender<Event>,
-    ) -> Self {
+    pub(super) fn new(clock: Clock, sender: mpsc::UnboundedSender<Event>) -> Self {
         Self {
-            action,
             clock,
             started: Arc::default(),
             eta_ms: Arc::default(),
@@ -70,16 +63,6 @@ impl Reporter {
         }
     }
 
-    /// Returns the call that resumes the creation or update of a cluster or gateway. Only a call that was itself the approval
-    /// to replace nodes is resumed by such a call. `create` cannot be repeated.
-    pub(crate) fn resuming_call(&self) -> Suggestion {
-        match self.action {
-            "update" => Suggestion::Update,
-            "install_gateway" => Suggestion::InstallGateway,
-            _ => Suggestion::Apply,
-        }
-    }
-
     pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()
     }
@@ -90,7 +73,7 @@ impl Reporter {
     }
 
     pub(crate) fn to_server_time_ms(&self, timestamp: LocalTimestamp) -> Millis {
-        self.clock.put_right(timestamp.0).as_millisecond()
+        self.clock.correct_skew(timestamp.0).as_millisecond()
     }
 
     pub(super) fn started_ms(&self) -> Millis {

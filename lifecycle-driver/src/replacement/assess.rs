@@ -285,13 +285,11 @@ impl Request<'_> {
             None => "A successor may be deployed on the same machine, because no machine is kept out.".to_owned(),
         }));
 
-        Plan {
-            feasible: true,
-            duration_p50_s: total_s(|step| step.p50_s),
-            duration_p90_s: total_s(|step| step.p90_s),
-            notes,
-            ..Plan::default()
-        }
+        let mut plan = crate::plan::empty_plan();
+        plan.duration_p50_s = total_s(|step| step.p50_s);
+        plan.duration_p90_s = total_s(|step| step.p90_s);
+        plan.notes = notes;
+        plan
     }
 }
 

@@ -198,10 +198,8 @@ impl PlannedMember<'_> {
         let replacements = taken.min(departures.count + repeated);
         let departing = departures.find_in(machines);
 
-        let required = PoolSpec {
-            reservation: None,
-            ..pool.clone()
-        };
+        let mut required = pool.clone();
+        required.reservation = None;
         let mut need = Need {
             sent: self.sent_constraints(&required),
             required,
@@ -303,9 +301,10 @@ fn split_by_zone(need: &Need, departing: &[Machine]) -> Vec<Need> {
             && !need.required.size.is_multiple_of(count(zones.iter()));
         let in_zone = |zone: &String| {
             let is_local = |machine: &&Machine| machine.zone == *zone;
-            let restrict = |pool: &PoolSpec| PoolSpec {
-                azs: vec![zone.clone()],
-                ..pool.clone()
+            let restrict = |pool: &PoolSpec| {
+                let mut spec = pool.clone();
+                spec.azs = vec![zone.clone()];
+                spec
             };
             let local = count(departing.iter().filter(is_local));
             let moved = share(need.replacements.saturating_sub(in_listed_zones));

@@ -49,17 +49,14 @@ pub fn estimate_offline(
 }
 
 fn any_machine_pool() -> PoolSpec {
-    PoolSpec {
-        resource_pool: String::new(),
-        ..PoolSpec::worker("", 0)
-    }
+    let mut spec = PoolSpec::worker("", 0);
+    spec.resource_pool = String::new();
+    spec
 }
 
 fn equal_machines(count: u32) -> Vec<Machine> {
-    let machine = Machine {
-        cpu: any_machine_pool().min_cpu,
-        ..Machine::default()
-    };
+    let mut machine = Machine::default();
+    machine.cpu = any_machine_pool().min_cpu;
     vec![machine; count as usize]
 }
 

@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use lifecycle_core::Pct;
 use sdk_transport::Error;
-use serde::{Deserialize, Deserializer};
+use serde::Deserialize;
 use serde_json::Value;
 
 use super::saved_plans::{SetPlan, read_single_plan};
 use super::schedule::ScheduleOptions;
 use crate::any::AnyDriver;
-use crate::{ApplyOptions, PoolDriver};
+use crate::{ApplyOptions, PoolDriver, optional_argument};
 
 /// What a call asks of a run. An option that is not set keeps the driver's setting.
 ///
@@ -24,12 +24,9 @@ pub struct RunRequest {
     #[serde(skip)]
     pub(super) set_plan: Option<SetPlan>,
     /// A saved plan, a preview that contains one, or the path of its file. It has not been read yet.
-    #[serde(deserialize_with = "deserialize_rejecting_null")]
+    #[serde(deserialize_with = "optional_argument::deserialize")]
     pub(super) plan: Option<Value>,
-    /// The former name of `plan`.
-    #[serde(deserialize_with = "deserialize_rejecting_null")]
-    pub(super) agreed: Option<Value>,
-    #[serde(alias = "maxLost", deserialize_with = "deserialize_rejecting_null")]
+    #[serde(alias = "maxLost", deserialize_with = "optional_argument::deserialize")]
     pub(super) max_lost: Option<Pct>,
     #[serde(alias = "timeoutMs")]
     pub(super) timeout_ms: Option<u64>,
@@ -50,13 +47,6 @@ pub struct RunRequest {
     pub(crate) pool_driver: Option<PoolDriver>,
 }
 
-/// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
-fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
-    arguments: D,
-) -> Result<Option<T>, D::Error> {
-    T::deserialize(arguments).map(Some)
-}
-
 impl RunRequest {
     /// Returns a driver whose operations follow this request. The saved plan is left out, because it differs by document.
     pub(super) fn bind(&self, driver: AnyDriver) -> AnyDriver {
@@ -75,8 +65,8 @@ impl RunRequest {
     /// Like [`Self::bind`], with the saved plan of a call that has a single target.
     pub(crate) fn bind_single(&self, driver: AnyDriver) -> Result<AnyDriver, Error> {
         let mut driver = self.bind(driver);
-        if let Some((name, argument)) = self.plan_argument()? {
-            let (plan, is_fail_fast) = read_single_plan(name, argument)?;
+        if let Some(argument) = &self.plan {
+            let (plan, is_fail_fast) = read_single_plan(argument)?;
             driver = driver.with_limits(Some(&plan), None);
             driver.limits_mut().fails_fast |= is_fail_fast;
         }
@@ -85,26 +75,13 @@ impl RunRequest {
 
     /// Reads the plan argument as the plan of a set.
     pub(crate) fn read_set_plan(mut self) -> Result<Self, Error> {
-        if let Some((name, argument)) = self.plan_argument()? {
+        if let Some(argument) = &self.plan {
             self.set_plan = Some(match argument {
                 Value::String(path) => SetPlan::read(path)?,
-                preview => SetPlan::from_json(preview, &format!("`{name}`"))?,
+                preview => SetPlan::from_json(preview, "`plan`")?,
             });
         }
         Ok(self)
-    }
-
-    /// Returns the name that the caller has used, and the value.
-    fn plan_argument(&self) -> Result<Option<(&'static str, &Value)>, Error> {
-        match (&self.plan, &self.agreed) {
-            (Some(_), Some(_)) => Err(Error::invalid_input(
-                "`agreed` is the former name of `plan`",
-            )
-            .with_hint("pass only `plan`")),
-            (Some(plan), None) => Ok(Some(("plan", plan))),
-            (None, Some(plan)) => Ok(Some(("agreed", plan))),
-            (None, None) => Ok(None),
-        }
     }
 
     /// Adds the settings of the driver that concern a whole set.

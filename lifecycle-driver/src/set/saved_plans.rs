@@ -244,10 +244,10 @@ impl ReviewedPlan {
 }
 
 /// Reads the argument `name` of a call that has a single target. Returns the plan, and whether it was made with `fail_fast`.
-pub(super) fn read_single_plan(name: &str, arguments: &Value) -> Result<(SavedPlan, bool), Error> {
+pub(super) fn read_single_plan(arguments: &Value) -> Result<(SavedPlan, bool), Error> {
     if let Value::String(path) = arguments {
         if !Path::new(path).exists() {
-            let error = Error::invalid_input(format!("`{name}`: the file {path} does not exist"));
+            let error = Error::invalid_input(format!("`plan`: the file {path} does not exist"));
             return Err(
                 error.with_hint("pass a preview or its `agreement`, or the path of a saved plan")
             );
@@ -255,11 +255,10 @@ pub(super) fn read_single_plan(name: &str, arguments: &Value) -> Result<(SavedPl
         return SetPlan::read(path)?.into_single();
     }
     if arguments["documents"].is_array() {
-        return SetPlan::from_json(arguments, &format!("`{name}`"))?.into_single();
+        return SetPlan::from_json(arguments, "`plan`")?.into_single();
     }
     if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
-        let error =
-            Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
+        let error = Error::invalid_input("`plan` is the engine's plan, not a saved plan");
         return Err(error.with_hint("pass the whole preview, not its `plan` field"));
     }
     let nested = arguments
@@ -268,12 +267,10 @@ pub(super) fn read_single_plan(name: &str, arguments: &Value) -> Result<(SavedPl
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
         raise_blockers(arguments)?;
         let hint = "resolve the preview's `blockers`, and preview again; to run without a saved plan, omit the argument";
-        return Err(
-            Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
-        );
+        return Err(Error::invalid_input("`plan` does not contain a saved plan").with_hint(hint));
     }
     let text = nested.unwrap_or(arguments).to_string();
-    let read = input::from_json(name, &text, Quoting::Plain);
+    let read = input::from_json("plan", &text, Quoting::Plain);
     let plan: SavedPlan =
         read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))?;
     Ok((plan, is_marked_fail_fast(arguments)))

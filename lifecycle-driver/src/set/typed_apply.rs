@@ -3,7 +3,8 @@
 use super::run::run_alone;
 use crate::pools::AppliedPools;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterApiDriver, DocumentRef, Operation, PoolDriver, PoolsFile,
+    AppliedCluster, ApplyOptions, ClusterApiDriver, DocumentRef, Operation, PoolDriver,
+    PoolsDocument,
 };
 
 impl ClusterApiDriver {
@@ -51,7 +52,7 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
-    pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
+    pub fn apply(&self, file: &PoolsDocument) -> Operation<AppliedPools> {
         let context = &self.context;
         run_alone(
             self.start_apply(file),

@@ -43,7 +43,7 @@ impl fmt::Display for ResourceKind {
 }
 
 /// A resource in Palette, MAAS or a management cluster.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct Resource {
     /// The kind of resource.
     pub kind: ResourceKind,
@@ -322,7 +322,7 @@ pub(crate) const NODE_ANNOTATION: &str = "palette-maas.node";
 ///
 /// Each part can be missing, because clusters can share a MAAS user and not every client writes annotations. Only
 /// contradicting values show that a machine has a new owner.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 #[serde(default)]
 pub struct Holder {
     /// The MAAS user.

@@ -69,7 +69,7 @@ pub struct Status {
 }
 
 /// A Palette pack that has failed or is being installed.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct UnreadyPack {
     /// The name of the pack.
     pub name: String,
@@ -82,7 +82,7 @@ pub struct UnreadyPack {
 }
 
 /// A machine that is unhealthy, in repair or stuck.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct RepairStatus {
     /// The machine's hostname.
     pub name: String,
@@ -95,7 +95,7 @@ pub struct RepairStatus {
 }
 
 /// A provisioning condition.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct ObservedCondition {
     /// The type of the condition.
     pub name: String,
@@ -143,7 +143,7 @@ pub(crate) fn pools_by_system_id(nodes: &[ObservedNode]) -> BTreeMap<&str, &str>
 }
 
 /// The observed state of a MAAS machine.
-#[data(exhaustive, Default, Eq)]
+#[data(Default, Eq)]
 pub struct ObservedMachine {
     /// The MAAS system ID.
     pub system_id: String,

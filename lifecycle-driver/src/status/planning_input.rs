@@ -66,21 +66,15 @@ impl EngineInput<'_> {
 
         observed.subnets = self.subnets;
         for gateway in self.gateways {
-            let status = PcgObs {
-                // An upgrade only delays a change, so the plan is the one for afterwards.
-                state: Some(
-                    if gateway.is_upgrading() {
-                        "Running"
-                    } else {
-                        &gateway.status.state
-                    }
-                    .to_owned(),
-                )
-                .filter(|state| !state.is_empty()),
-                healthy: gateway.is_running() || gateway.is_upgrading(),
-                size: 0,
-                version: None,
+            let mut status = PcgObs::default();
+            // An upgrade only delays a change, so the plan is the one for afterwards.
+            let state = if gateway.is_upgrading() {
+                "Running"
+            } else {
+                &gateway.status.state
             };
+            status.state = (!state.is_empty()).then(|| state.to_owned());
+            status.healthy = gateway.is_running() || gateway.is_upgrading();
             observed.pcgs.insert(gateway.metadata.name.clone(), status);
         }
 
@@ -125,11 +119,12 @@ fn add_unlisted_node_machines(machines: &mut Vec<Machine>, status: &Status) {
         .unreleased_machines()
         .filter(|machine| !listed.contains(&machine.system_id));
     let unlisted: Vec<_> = unlisted
-        .map(|machine| Machine {
-            system_id: machine.system_id.clone(),
-            hostname: machine.hostname.clone(),
-            status: machine.status,
-            ..Machine::default()
+        .map(|machine| {
+            let mut converted = Machine::default();
+            converted.system_id = machine.system_id.clone();
+            converted.hostname = machine.hostname.clone();
+            converted.status = machine.status;
+            converted
         })
         .collect();
     machines.extend(unlisted);
@@ -141,16 +136,15 @@ fn to_planner_cluster(status: &Status) -> ClusterObs {
     let unmet =
         conditions.find(|condition| condition.status == "False" && !condition.message.is_empty());
     let newest_ms = status.nodes.iter().filter_map(|node| node.created_ms).max();
-    ClusterObs {
-        state: status.state.clone(),
-        message: unmet.map(|condition| condition.message.clone()),
-        initialized: running || status.nodes.iter().any(|node| node.ready),
-        // Palette does not report this time. The engine only needs it to be in the past.
-        provisioned_ms: running.then_some(newest_ms.unwrap_or(status.at_ms)),
-        deletion_started_ms: status.deletion_started_ms,
-        abort_started_ms: status.abort_started_ms,
-        ..ClusterObs::default()
-    }
+    let mut observed = ClusterObs::default();
+    observed.state = status.state.clone();
+    observed.message = unmet.map(|condition| condition.message.clone());
+    observed.initialized = running || status.nodes.iter().any(|node| node.ready);
+    // Palette does not report this time. The engine only needs it to be in the past.
+    observed.provisioned_ms = running.then_some(newest_ms.unwrap_or(status.at_ms));
+    observed.deletion_started_ms = status.deletion_started_ms;
+    observed.abort_started_ms = status.abort_started_ms;
+    observed
 }
 
 fn to_planner_node(

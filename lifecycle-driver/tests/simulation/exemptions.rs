@@ -28,8 +28,6 @@ exemptions! {
          - A machine's disks are no longer protected after you release the machine yourself.";
     OwnShutdown: [Locked, Maintenance],
         "If palette-maas has powered a machine off, palette-maas may power that machine on again.";
-    UpdateOnlyWarns: [Maintenance],
-        "The SDK methods `update` and `install_gateway` only warn about a machine in maintenance mode.";
     WithoutMaas: [Maintenance],
         "With `--without-maas`, palette-maas cannot see that a machine is locked or in maintenance mode. \
          - Neither can a gateway upgrade without MAAS credentials.";
@@ -44,8 +42,7 @@ exemptions! {
     Deletion: [Availability, Serving, ParallelDrains, Pause],
         "`delete` ignores `max_parallel`, `max_lost` and a pause.";
     ApprovalByCall: [Approval],
-        "Calling the SDK method `update` or `install_gateway` counts as your approval to replace nodes. Accepting a \
-         profile update also counts as your approval.";
+        "Accepting a profile update counts as your approval to replace nodes.";
     ForcedDrain: [Drained],
         "If the pool has `on_drain_deadline: force`, a node can lose power before its drain has finished.";
     NoKubeconfig: [Drained],

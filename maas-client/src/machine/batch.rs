@@ -349,7 +349,6 @@ impl<'a> Batch<'a> {
         let concurrency = self
             .options
             .concurrency
-            .or(self.options.at_once)
             .map_or(self.count, |limit| limit.max(1) as usize);
         if self.fatal_error.is_some()
             || self

@@ -40,9 +40,6 @@ pub struct DeployAny {
     pub after_failure: Option<AfterFailure>,
     /// Maximum number of concurrent deployments. Default: the requested count.
     pub concurrency: Option<u32>,
-    /// The former name of `concurrency`.
-    #[doc(hidden)]
-    pub at_once: Option<u32>,
     /// Maximum time to wait for matching machines to become Ready, in seconds. 0 means do not wait. Default: the call's
     /// `timeout` if set, otherwise 0.
     pub free_timeout: Option<Duration>,

@@ -67,7 +67,7 @@ async fn a_machine_that_fails_is_replaced_and_an_undeployable_machine_is_skipped
         .fail_next_deploy("node02", "no DHCP answer");
     let wanted = deploy_options_for(["node01", "node02", "node03", "node04", "node05"])
         .after_failure(AfterFailure::MarkBroken)
-        .at_once(2);
+        .concurrency(2);
     testbed.history().clear();
     let wait = WaitOptions::new();
     let done = maas.machines().deploy(3, &wanted, &wait).await.unwrap();

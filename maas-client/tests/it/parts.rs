@@ -1,6 +1,6 @@
 //! Tests access to child resources through a handle.
 
-use maas_client::CreateVlanOptions;
+use maas_client::CreateVlan;
 
 use crate::operations::start_testbed;
 
@@ -15,7 +15,7 @@ async fn child_accessor_lists_resources_and_exposes_their_calls() {
 
     let fabric = card.vlan.unwrap().fabric_id;
     let vlans = maas.fabric(fabric).vlans();
-    let made = vlans.create(220, &CreateVlanOptions::new()).await.unwrap();
+    let made = vlans.create(220, &CreateVlan::new()).await.unwrap();
     let all = vlans.await.unwrap();
     assert!(all.iter().any(|vlan| vlan.id == made.id));
     testbed.stop().await;

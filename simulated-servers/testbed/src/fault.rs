@@ -207,11 +207,6 @@ impl Faults {
         }
     }
 
-    #[doc(hidden)]
-    pub fn order(&self, fault: Fault) -> u64 {
-        self.inject(fault)
-    }
-
     /// Injects a fault and returns its ID. If several faults apply to a request, the oldest is used.
     pub fn inject(&self, fault: Fault) -> u64 {
         let mut orders = self.lock_registry();

@@ -69,24 +69,20 @@ fn build_world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
             (node.joined_ms, node.ready) = (Some(node.created_ms), Tri::True);
             node.ready_since_ms = node.joined_ms;
             world.observed.nodes.push(node);
-            world.observed.machines.push(Machine {
-                status: MachineStatus::Deployed,
-                power: Power::On,
-                owner: Some(Owner {
-                    cluster: CLUSTER.to_owned(),
-                    pool: Some(plan_pool_name(pool).to_owned()),
-                    node: Some(id.clone()),
-                }),
-                ..machine(id)
+            let mut deployed = machine(id.clone());
+            (deployed.status, deployed.power) = (MachineStatus::Deployed, Power::On);
+            deployed.owner = Some(Owner {
+                cluster: CLUSTER.to_owned(),
+                pool: Some(plan_pool_name(pool).to_owned()),
+                node: Some(id),
             });
+            world.observed.machines.push(deployed);
         }
     }
-    let seen = ClusterObs {
-        state: Some("Running".to_owned()),
-        initialized: true,
-        provisioned_ms: Some(NOW_MS - 80_000_000),
-        ..ClusterObs::default()
-    };
+    let mut seen = ClusterObs::default();
+    seen.state = Some("Running".to_owned());
+    seen.initialized = true;
+    seen.provisioned_ms = Some(NOW_MS - 80_000_000);
     world.observed.clusters.insert(CLUSTER.to_owned(), seen);
     world
         .desired
@@ -115,10 +111,8 @@ pub fn plan_with_planner(
         }
         Some(change) => Request::update(cluster_spec(change, managed_by)),
     };
-    let options = PreviewOptions {
-        planner,
-        ..PreviewOptions::default()
-    };
+    let mut options = PreviewOptions::default();
+    options.planner = planner;
     preview(
         &build_world(start, free, managed_by),
         Some(&request),

@@ -150,7 +150,7 @@ fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
             let planner = Some(Planner::ClusterApi);
             let mut plan =
                 forecast::plan_with_planner(planner, managed_by, start, change.as_ref(), free);
-            // Plans for engine-managed clusters also list the allocated machines, as they have since the first release.
+            // Plans for engine-managed clusters also list the allocated machines.
             if managed_by == ManagedBy::Engine {
                 let actions = plan.steps.iter_mut().map(|step| &mut step.actions);
                 let mut taken = 0;

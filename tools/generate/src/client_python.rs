@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sdk_transport::definition::{Api, is_former_name};
+use sdk_transport::definition::Api;
 use sdk_transport::{
     ErrorKind, Settings,
     definition::{Choices, Definition, Field, Record, Recorded, Type},
@@ -85,9 +85,6 @@ const EXTENDED_MODELS: &[(&str, &str)] = &[
     ("maas", "EventPage"),
     ("palette", "NodePool"),
 ];
-
-/// Arguments renamed since a release, each as class, current name and former name. The former keyword still works.
-const RENAMED_ARGUMENTS: &[[&str; 3]] = &[["ResourcePools", "pool", "id"]];
 
 /// Enums that also get a class of constants for comparisons, each as enum name and class name.
 const ENUM_CONSTANT_CLASSES: &[[&str; 2]] = &[["NodeStatus", "MachineStatus"]];
@@ -388,7 +385,6 @@ impl<'a> Package<'a> {
                 named("Any"),
                 ("Final", has(": Final = ")),
                 ("Literal", has("= Literal[")),
-                ("overload", has("@overload\n")),
             ],
         );
 
@@ -398,9 +394,8 @@ impl<'a> Package<'a> {
         );
         import(
             ".._calls",
-            &["Calls", "Handle", "checked", "decisive", "keyed", "renamed"].map(is_base),
+            &["Calls", "Handle", "checked", "decisive", "keyed"].map(is_base),
         );
-        import(".._deprecated", &[is_base("deprecated")]);
         import(".._list", &[named("List")]);
         import(".._listing", &[("module_dir as _module_dir", true)]);
         let model = ("Model", has("(Model)") || has(", Model)"));
@@ -835,27 +830,6 @@ impl<'a> Package<'a> {
         };
 
         let decorator = if fields { "" } else { "\n    @checked" };
-        let renamed = RENAMED_ARGUMENTS.iter().find(|[class, present, _]| {
-            *class == class_name.trim_start_matches("Async")
-                && matches!(&positional[..], [only] if only.name == *present)
-        });
-        let decorator = match renamed {
-            // Type checkers accept both names, and the signature shows the current name.
-            Some([_, present, former]) => {
-                let argument = parameters[1].replacen(present, former, 1);
-                let by_former_name = [&["self", "*", &argument], &parameters[3..]].concat();
-                let mut text = String::new();
-                for parameters in [&parameters, &by_former_name] {
-                    text += &format!("\n    @overload\n{} ...\n", head(parameters).trim_end());
-                }
-                format!("{text}\n    @renamed({former}=\"{present}\")")
-            }
-            None => decorator.to_owned(),
-        };
-
-        if let Some(successor) = call.superseded_by() {
-            module.body += &format!("\n    @deprecated(\"Use `{successor}()`.\")");
-        }
         module.body += &format!("{decorator}\n{definition}        {doc}\n");
         let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         module.body += &bracketed_list(
@@ -911,7 +885,7 @@ impl<'a> Package<'a> {
         let mut doc = rewrap(&translated.text);
         let mut arguments = String::new();
         for parameter in positional.iter().chain(named) {
-            if !parameter.doc.is_empty() && !is_former_name(parameter.name) {
+            if !parameter.doc.is_empty() {
                 arguments +=
                     &wrap_docstring_entry(&format!("{}: {}", parameter.name, parameter.doc));
             }

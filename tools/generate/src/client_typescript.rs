@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sdk_transport::definition::is_former_name;
 use sdk_transport::{
     ErrorKind, Settings,
     definition::{Choices, Definition, Field, Record, Recorded, Type},
@@ -16,25 +15,14 @@ use crate::{
     prose::tsdoc,
 };
 
-/// Optional fields that stay required in the TypeScript interfaces, because existing user code may read them.
-const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[
-    ("CloudAccountOptions", "credentials"),
-    ("CopyProfileOptions", "scope"),
-    ("GatewayAccountOptions", "credentials"),
-    ("UpdateGatewayAccount", "credentials"),
-];
-
 /// The calls and fields that have the model `Machine` in Rust, but can also hold a device or a controller.
 const ANY_NODE_MEMBERS: [&str; 4] = ["DhcpSnippet.node", "Nodes.get", "Nodes.list", "Tags.nodes"];
 
 const ANY_NODE_TYPE: &str = "
 /** A machine, a device or a controller. */
-export interface AnyNode extends Machine {
-  /**
-   * The {@link ResourcePool}, or `null` for a device or controller that is in none. Read it as `node.pool?.name`.
-   * The type is `any`, so that a node remains assignable to `Machine`.
-   */
-  pool: any; // eslint-disable-line @typescript-eslint/no-explicit-any
+export interface AnyNode extends Omit<Machine, 'pool'> {
+  /** The resource pool, or `null` for a device or controller that is in none. */
+  pool: Machine['pool'] | null;
 }
 ";
 
@@ -297,12 +285,7 @@ impl<'a> File<'a> {
                 self.write_duration_field(field, unset)?;
                 continue;
             }
-            let hidden = if is_former_name(field.name) {
-                "@hidden "
-            } else {
-                ""
-            };
-            self.write_doc(&format!("{hidden}{}", field.doc), "  ")?;
+            self.write_doc(field.doc, "  ")?;
             let kind = match (is_input, field.kind) {
                 (false, _) => {
                     let kind =
@@ -312,10 +295,7 @@ impl<'a> File<'a> {
                 (true, Type::Patch(_)) => format!("{} | null", self.argument_type(field)),
                 (true, _) => self.argument_type(field),
             };
-            let (mark, unset) = if is_input
-                && is_optional(field)
-                && !RELEASED_AS_REQUIRED.contains(&(record.name, field.name))
-            {
+            let (mark, unset) = if is_input && is_optional(field) {
                 ("?", unset)
             } else {
                 ("", "")
@@ -356,20 +336,12 @@ impl<'a> File<'a> {
         Ok(())
     }
 
-    /// Writes a duration field as `<name>_ms`, because JavaScript uses milliseconds. The deprecated field without the
-    /// suffix remains in seconds, for compatibility with earlier releases.
+    /// Writes a duration field as `<name>_ms`, because JavaScript uses milliseconds.
     fn write_duration_field(&mut self, field: &Field, unset: &str) -> Result<(), String> {
         let doc = field.doc.replace("in seconds", "in milliseconds");
         self.write_doc(&doc.replace("`timeout`", "`timeoutMs`"), "  ")?;
         let name = field.name;
         self.append_text(format!("  {name}_ms?: number{unset};\n"));
-        self.append_text(tsdoc(
-            &format!(
-                "@deprecated This value is in seconds. Use `{name}_ms`, which is in milliseconds."
-            ),
-            "  ",
-        ));
-        self.append_text(format!("  {name}?: number{unset};\n"));
         Ok(())
     }
 
@@ -564,18 +536,7 @@ impl<'a> File<'a> {
             match argument.kind {
                 Type::Wait => last = ("wait", "WaitOptions"),
                 Type::Record(record) if let Some(input) = &record().input => {
-                    let kind = self.import_name(record().name);
-                    kinds.push(
-                        match RELEASED_AS_REQUIRED
-                            .iter()
-                            .find(|(name, _)| *name == record().name)
-                        {
-                            Some((_, field)) => {
-                                format!("Omit<{kind}, '{field}'> & Partial<{kind}>")
-                            }
-                            None => kind,
-                        },
-                    );
+                    kinds.push(self.import_name(record().name));
 
                     let mark = if record().fields.iter().all(is_optional) {
                         "?"
@@ -723,10 +684,9 @@ impl<'a> File<'a> {
         };
 
         self.write_blank_line();
-        self.write_doc(&method_doc(call), "  ")?;
+        self.write_doc(call.doc, "  ")?;
         if let Some(whole) = whole {
-            // The positional overload from earlier releases comes last, because mocking libraries use the last
-            // overload.
+            // The positional overload comes last, because mocking libraries use the last overload.
             let first = parameters[0].clone();
             self.import_name("CallOptions");
             let mut either = parameters.clone();
@@ -950,17 +910,6 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
             .contains(&letters(member))
     })?;
     Some(format!("`{}`", string_literal(value.label)))
-}
-
-/// Returns the documentation of a method. A superseded method is deprecated, and hidden from the reference.
-fn method_doc(call: &Definition) -> String {
-    match call.superseded_by() {
-        Some(successor) => format!(
-            "@hidden\n\n@deprecated Use `{}()`.",
-            to_camel_case(successor)
-        ),
-        None => call.doc.to_owned(),
-    }
 }
 
 #[cfg(test)]

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::Schema;
 use serde_json::Value;
 
-use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::docstring,
     shape::{Field, Record, Shape, collect_definitions, reachable_types},
@@ -150,11 +149,6 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             }
         }
         aliases.push_str(&(docstring(&definition.doc, "") + "\n"));
-    }
-
-    aliases.push_str("\n# Former names.\n");
-    for (former, current) in RENAMED_TYPES {
-        aliases.push_str(&format!("{former} = {current}\n"));
     }
 
     let classes: String = classes

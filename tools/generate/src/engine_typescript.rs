@@ -6,7 +6,6 @@ use lifecycle_driver::ffi::WORDED;
 use schemars::Schema;
 use serde_json::Value;
 
-use crate::schemas::RENAMED_TYPES;
 use crate::{
     prose::tsdoc,
     shape::{Definition, Record, Shape, collect_definitions, reachable_types},
@@ -69,11 +68,6 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         text.push('\n');
         text.push_str(&tsdoc(&definition.doc, ""));
         let declared = match &definition.shape {
-            // Released programs read `values` as a string, so `ClusterDocument` fills it in for a pack with only a patch.
-            Shape::Record(record) if name == "PackOverride" => format!(
-                "export interface {name} {}\n",
-                render_object_type(record, "").replace("values?:", "values:")
-            ),
             Shape::Record(record) if record.variants.is_empty() => {
                 format!(
                     "export interface {name} {}\n",
@@ -87,8 +81,7 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         } else {
             ""
         };
-        // Programs of release 0.1.0 build an `UpdatePreview`, so it cannot gain a required member.
-        let markdown = if is_preview(name) && name != "UpdatePreview" {
+        let markdown = if is_preview(name) {
             MARKDOWN_METHOD
         } else {
             ""
@@ -109,11 +102,6 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         });
     }
 
-    for (former, current) in RENAMED_TYPES {
-        text.push_str(&format!(
-            "\n/** @hidden */\nexport type {former} = {current};\n"
-        ));
-    }
     text + &printable_types_table(&definitions)
 }
 

@@ -29,7 +29,7 @@ fn driver_codes() -> Vec<&'static str> {
         VM_HOST_IN_USE,
     ];
     codes.extend(WARNING_CODES);
-    codes.extend(CODES.map(|(code, _)| code));
+    codes.extend(CODES.iter().map(|(code, _)| code));
     codes
 }
 

@@ -120,7 +120,6 @@ pub(crate) fn render_page() -> String {
                 .iter()
                 .map(move |entry| (block, &entry.definition))
         })
-        .filter(|(_, call)| call.superseded_by().is_none())
         .filter_map(|(block, call)| Some(render_table_row(block, call, call.operation.as_ref()?)))
         .collect();
     lines.sort();
@@ -144,7 +143,7 @@ pub(crate) fn render_composed_calls<C>(
         for call in block.calls.iter().map(|entry| &entry.definition) {
             let start = format!("| `{}` |", call_syntax(blocks, block, call));
             let is_listed = rows.iter().any(|row| row.starts_with(&start));
-            if call.public && call.superseded_by().is_none() && !is_listed {
+            if call.public && !is_listed {
                 lines.push(format!("{start} {} |\n", first_sentence(call.doc)));
             }
         }

@@ -137,11 +137,7 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
     for block in blocks {
         for entry in block.calls {
             let call = &entry.definition;
-            let Some(operation) = call
-                .operation
-                .as_ref()
-                .filter(|_| call.superseded_by().is_none())
-            else {
+            let Some(operation) = call.operation.as_ref() else {
                 continue;
             };
             let mut simulated = "";

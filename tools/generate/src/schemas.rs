@@ -12,9 +12,9 @@ use lifecycle_driver::pools::{
     ReleasedPools, RepairPreview, RepairedMachines, ServicePreview, ServicedPools,
 };
 use lifecycle_driver::{
-    AppliedCluster, AppliedProfile, ClusterPreview, CreatedCluster, DeletedCluster, DeletedProfile,
+    AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
     DeletionPreview, Event, MachineHolders, Preflight, ProfilePreview, SetCheck, SetOutcome,
-    SetPreview, UpdatePreview, UpdatedCluster,
+    SetPreview,
 };
 use schemars::{Schema, schema_for};
 
@@ -59,7 +59,6 @@ pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
         "applied-pools" AppliedPools,
         "applied-profile" AppliedProfile,
         "cluster-preview" ClusterPreview,
-        "created-cluster" CreatedCluster,
         "deleted-cluster" DeletedCluster,
         "deleted-profile" DeletedProfile,
         "deletion-preview" DeletionPreview,
@@ -81,9 +80,7 @@ pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
         "serviced-pools" ServicedPools,
         "set-check" SetCheck,
         "set-outcome" SetOutcome,
-        "set-preview" SetPreview,
-        "update-preview" UpdatePreview,
-        "updated-cluster" UpdatedCluster
+        "set-preview" SetPreview
     ]
 }
 
@@ -130,16 +127,3 @@ fn render_schema(name: &str, schema: &Schema) -> serde_json::Result<String> {
     let text = serde_json::to_string_pretty(&schema)?;
     Ok(text.replacen('{', comment, 1) + "\n")
 }
-
-/// The former and current names of types. The bindings keep the former names as aliases.
-pub(crate) const RENAMED_TYPES: &[(&str, &str)] = &[
-    ("Agreement", "SavedPlan"),
-    ("ConditionSeen", "ObservedCondition"),
-    ("Look", "DriverStatus"),
-    ("Lost", "AffectedResource"),
-    ("MachineSeen", "ObservedMachine"),
-    ("NodeSeen", "ObservedNode"),
-    ("Place", "Endpoints"),
-    ("RepairedServers", "RepairedMachines"),
-    ("SilentServer", "UnhealthyMachine"),
-];

@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::stream;
 use http::{Method, Request, Response, StatusCode};
+use lifecycle_driver::{ApplyOptions, EventKind, ResourceKind};
 use sdk_transport::{
     BodyStream, Error, ErrorKind, Redactor, Transport, TransportError, TransportErrorKind,
     definition::operations,
@@ -158,6 +159,32 @@ fn matches_template(template: &str, path: &str) -> bool {
             .all(|(wanted, given)| wanted.starts_with('{') || wanted.is_empty() || wanted == given)
 }
 
+/// Applies the document until the operation begins to wait for the new cluster, which does not exist.
+async fn send_creation_requests(servers: &Servers, input: &ClusterInput) -> Result<(), Error> {
+    let document = (&input.document, &input.positions);
+    if !servers.driver.preview(document).await?.is_new {
+        let message = format!("cluster \"{}\" already exists", input.document.name);
+        return Err(Error::new(ErrorKind::AlreadyExists, message).with_hint("choose another name"));
+    }
+
+    let mut operation = servers.driver.apply(document, &ApplyOptions::new());
+    let mut is_requested = false;
+    while let Some(event) = operation.next().await {
+        match event.kind {
+            EventKind::Created { resource } => {
+                is_requested = resource.kind == ResourceKind::Cluster;
+            }
+            EventKind::Step { .. } if is_requested => return Ok(()),
+            _ => {}
+        }
+    }
+    if is_requested {
+        Ok(())
+    } else {
+        operation.finish().await.map(drop)
+    }
+}
+
 /// Prints the demo's write requests in order.
 pub(crate) async fn print_write_requests(
     servers: &Servers,
@@ -176,10 +203,7 @@ pub(crate) async fn print_write_requests(
     };
     story::print_inputs(servers, input, show).await?;
     story::run_preflight(servers, input, show).await?;
-    servers
-        .driver
-        .submit(&input.document, &input.positions)
-        .await?;
+    send_creation_requests(servers, input).await?;
     shown("Create: requests that would be sent", 3);
 
     let cluster = servers.palette.cluster(PLACEHOLDER_UID);

@@ -9,7 +9,7 @@ use futures_util::FutureExt;
 use futures_util::future::{Either, select};
 use lifecycle_core::spec::{ClusterDocument, WorkerPoolDocument};
 use lifecycle_driver::doctor::Calls;
-use lifecycle_driver::{APPROVAL_NEEDED, Driver, EventKind, UpdateOptions, UpdatedCluster};
+use lifecycle_driver::{APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Driver};
 use palette_client::{Client, ClusterState, Error, ErrorKind};
 
 use crate::record::Recorder;
@@ -106,7 +106,7 @@ impl ChangeTest {
         kind != ErrorKind::Cancelled
     }
 
-    async fn restore(&self, before: &OriginalState) -> Result<UpdatedCluster, Error> {
+    async fn restore(&self, before: &OriginalState) -> Result<AppliedCluster, Error> {
         // Palette may still process a cancelled request.
         self.palette.clock().sleep(Duration::from_secs(10)).await;
         self.apply_document(&before.uid, &before.document).await
@@ -145,7 +145,7 @@ impl ChangeTest {
         })
     }
 
-    async fn apply_and_record_step(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
+    async fn apply_and_record_step(&self, uid: &str, step: &Step) -> Result<AppliedCluster, Error> {
         let preview = self.driver.preview(&step.document).await?;
         let replaces_nodes = preview.needs_approval || !preview.replaces.is_empty();
         if replaces_nodes && !self.may_replace_nodes {
@@ -187,20 +187,16 @@ impl ChangeTest {
         &self,
         uid: &str,
         document: &ClusterDocument,
-    ) -> Result<UpdatedCluster, Error> {
+    ) -> Result<AppliedCluster, Error> {
         let found = self.palette.clusters().find(&self.cluster).await?;
         if found.metadata.uid != uid {
             let message = format!("{} was deleted and recreated during the test", self.cluster);
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
-        let options = UpdateOptions::new().approve_repave(self.may_replace_nodes);
-        let mut operation = self.driver.update(document, &options);
+        let options = ApplyOptions::new().approve_repave(self.may_replace_nodes);
+        let mut operation = self.driver.apply(document, &options);
         while let Some(event) = operation.next().await {
             println!("  {event}");
-            if matches!(event.kind, EventKind::RepavePending { .. }) && !self.may_replace_nodes {
-                let message = "Palette would replace nodes; pass --replace-nodes to allow that";
-                return Err(Error::refused(APPROVAL_NEEDED, message));
-            }
         }
         operation.finish().await
     }

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import Any, overload
+from typing import Any
 
-from .._calls import Calls, checked, renamed
+from .._calls import Calls, checked
 from .._list import List
 from .._listing import module_dir as _module_dir
 from .._model import Model
@@ -55,13 +55,7 @@ class ResourcePools(Calls):
         """
         return self._client.invoke("ResourcePools.list", {}, timeout)
 
-    @overload
-    def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool: ...
-
-    @overload
-    def get(self, *, id: int | str | ResourcePool, timeout: float | timedelta | None = None) -> ResourcePool: ...
-
-    @renamed(id="pool")
+    @checked
     def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool:
         """Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
 
@@ -98,29 +92,7 @@ class ResourcePools(Calls):
             "extra": extra,
         }, timeout)
 
-    @overload
-    def update(
-        self,
-        pool: int | ResourcePool,
-        *,
-        name: str | None = None,
-        description: str | None = KEEP,
-        extra: Mapping[str, Any] | None = None,
-        timeout: float | timedelta | None = None,
-    ) -> ResourcePool: ...
-
-    @overload
-    def update(
-        self,
-        *,
-        id: int | ResourcePool,
-        name: str | None = None,
-        description: str | None = KEEP,
-        extra: Mapping[str, Any] | None = None,
-        timeout: float | timedelta | None = None,
-    ) -> ResourcePool: ...
-
-    @renamed(id="pool")
+    @checked
     def update(
         self,
         pool: int | ResourcePool,
@@ -148,13 +120,7 @@ class ResourcePools(Calls):
             "extra": extra,
         }, timeout)
 
-    @overload
-    def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool: ...
-
-    @overload
-    def delete(self, *, id: int | ResourcePool, timeout: float | timedelta | None = None) -> bool: ...
-
-    @renamed(id="pool")
+    @checked
     def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool:
         """Deletes a resource pool. Returns whether it existed. Requires an administrator.
 
@@ -181,13 +147,7 @@ class AsyncResourcePools(Calls):
         """
         return await self._client.invoke("ResourcePools.list", {}, timeout)
 
-    @overload
-    async def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool: ...
-
-    @overload
-    async def get(self, *, id: int | str | ResourcePool, timeout: float | timedelta | None = None) -> ResourcePool: ...
-
-    @renamed(id="pool")
+    @checked
     async def get(self, pool: int | str | ResourcePool, *, timeout: float | timedelta | None = None) -> ResourcePool:
         """Gets a resource pool by ID or name. ID 0 is the default pool. A lookup by name lists all pools.
 
@@ -224,29 +184,7 @@ class AsyncResourcePools(Calls):
             "extra": extra,
         }, timeout)
 
-    @overload
-    async def update(
-        self,
-        pool: int | ResourcePool,
-        *,
-        name: str | None = None,
-        description: str | None = KEEP,
-        extra: Mapping[str, Any] | None = None,
-        timeout: float | timedelta | None = None,
-    ) -> ResourcePool: ...
-
-    @overload
-    async def update(
-        self,
-        *,
-        id: int | ResourcePool,
-        name: str | None = None,
-        description: str | None = KEEP,
-        extra: Mapping[str, Any] | None = None,
-        timeout: float | timedelta | None = None,
-    ) -> ResourcePool: ...
-
-    @renamed(id="pool")
+    @checked
     async def update(
         self,
         pool: int | ResourcePool,
@@ -274,13 +212,7 @@ class AsyncResourcePools(Calls):
             "extra": extra,
         }, timeout)
 
-    @overload
-    async def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool: ...
-
-    @overload
-    async def delete(self, *, id: int | ResourcePool, timeout: float | timedelta | None = None) -> bool: ...
-
-    @renamed(id="pool")
+    @checked
     async def delete(self, pool: int | ResourcePool, *, timeout: float | timedelta | None = None) -> bool:
         """Deletes a resource pool. Returns whether it existed. Requires an administrator.
 

@@ -9,7 +9,6 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
-from .._deprecated import deprecated
 from .._list import List
 from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
@@ -1978,68 +1977,6 @@ class ClusterHandle(Handle):
             "extra": extra,
         }, timeout)
 
-    @deprecated("Use `wait_running_and_healthy()`.")
-    @checked
-    def wait_running(
-        self,
-        *,
-        timeout: float | timedelta | None = None,
-        min_delay: float | timedelta | None = None,
-        max_delay: float | timedelta | None = None,
-        on_progress: Callable[[WaitProgress], object] | None = None,
-    ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
-        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
-
-        Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
-                above.
-            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
-                5.
-            max_delay: Maximum delay between polls, in seconds. Default: 30.
-            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
-
-        Raises:
-            The same errors as `ClusterHandle.wait_running_and_healthy`.
-        """
-        return self._client.invoke("ClusterHandle.wait_running", {
-            "uid": self.uid,
-            "timeout": timeout,
-            "min_delay": min_delay,
-            "max_delay": max_delay,
-        }, on_progress=on_progress)
-
-    @deprecated("Use `wait_running_and_healthy()`.")
-    @checked
-    def wait_ready(
-        self,
-        *,
-        timeout: float | timedelta | None = None,
-        min_delay: float | timedelta | None = None,
-        max_delay: float | timedelta | None = None,
-        on_progress: Callable[[WaitProgress], object] | None = None,
-    ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
-        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
-
-        Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
-                above.
-            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
-                5.
-            max_delay: Maximum delay between polls, in seconds. Default: 30.
-            on_progress: Function to call after each poll. If it raises an exception, the wait ends.
-
-        Raises:
-            The same errors as `ClusterHandle.wait_running_and_healthy`.
-        """
-        return self._client.invoke("ClusterHandle.wait_ready", {
-            "uid": self.uid,
-            "timeout": timeout,
-            "min_delay": min_delay,
-            "max_delay": max_delay,
-        }, on_progress=on_progress)
-
     @checked
     def profiles(self, *, timeout: float | timedelta | None = None) -> list[palette.AttachedProfile]:
         """Lists the profiles attached to the cluster, with their pack values.
@@ -2596,26 +2533,6 @@ class ClusterHandle(Handle):
             `NotFoundError` if there is no such scan.
         """
         return self._client.invoke("ClusterHandle.sbom", {"uid": self.uid, "report": report, "image": image}, timeout)
-
-    @deprecated("Use `sbom()`.")
-    @checked
-    def software_bill(
-        self,
-        report: str | palette.SyftReport,
-        image: str,
-        *,
-        timeout: float | timedelta | None = None,
-    ) -> bytes:
-        """The former name of `sbom`.
-
-        Args:
-            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-        """
-        return self._client.invoke("ClusterHandle.software_bill", {
-            "uid": self.uid,
-            "report": report,
-            "image": image,
-        }, timeout)
 
     @checked
     def delete_scan_report(self, report: str, *, timeout: float | timedelta | None = None) -> None:
@@ -4145,70 +4062,6 @@ class AsyncClusterHandle(Handle):
             "extra": extra,
         }, timeout)
 
-    @deprecated("Use `wait_running_and_healthy()`.")
-    @checked
-    async def wait_running(
-        self,
-        *,
-        timeout: float | timedelta | None = None,
-        min_delay: float | timedelta | None = None,
-        max_delay: float | timedelta | None = None,
-        on_progress: Callable[[WaitProgress], object] | None = None,
-    ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
-        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
-
-        Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
-                above.
-            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
-                5.
-            max_delay: Maximum delay between polls, in seconds. Default: 30.
-            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
-                ends.
-
-        Raises:
-            The same errors as `ClusterHandle.wait_running_and_healthy`.
-        """
-        return await self._client.invoke("ClusterHandle.wait_running", {
-            "uid": self.uid,
-            "timeout": timeout,
-            "min_delay": min_delay,
-            "max_delay": max_delay,
-        }, on_progress=on_progress)
-
-    @deprecated("Use `wait_running_and_healthy()`.")
-    @checked
-    async def wait_ready(
-        self,
-        *,
-        timeout: float | timedelta | None = None,
-        min_delay: float | timedelta | None = None,
-        max_delay: float | timedelta | None = None,
-        on_progress: Callable[[WaitProgress], object] | None = None,
-    ) -> palette.ClusterOverview:
-        """Waits until the cluster is running and healthy. An alias for `ClusterHandle.wait_running_and_healthy`. This
-        does not wait for new or replaced nodes; use `ClusterHandle.wait_nodes` for those.
-
-        Args:
-            timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour, unless stated
-                above.
-            min_delay: Initial delay between polls, in seconds. The delay grows while the state is unchanged. Default:
-                5.
-            max_delay: Maximum delay between polls, in seconds. Default: 30.
-            on_progress: Function or coroutine function to call after each poll. If it raises an exception, the wait
-                ends.
-
-        Raises:
-            The same errors as `ClusterHandle.wait_running_and_healthy`.
-        """
-        return await self._client.invoke("ClusterHandle.wait_ready", {
-            "uid": self.uid,
-            "timeout": timeout,
-            "min_delay": min_delay,
-            "max_delay": max_delay,
-        }, on_progress=on_progress)
-
     @checked
     async def profiles(self, *, timeout: float | timedelta | None = None) -> list[palette.AttachedProfile]:
         """Lists the profiles attached to the cluster, with their pack values.
@@ -4789,26 +4642,6 @@ class AsyncClusterHandle(Handle):
             `NotFoundError` if there is no such scan.
         """
         return await self._client.invoke("ClusterHandle.sbom", {
-            "uid": self.uid,
-            "report": report,
-            "image": image,
-        }, timeout)
-
-    @deprecated("Use `sbom()`.")
-    @checked
-    async def software_bill(
-        self,
-        report: str | palette.SyftReport,
-        image: str,
-        *,
-        timeout: float | timedelta | None = None,
-    ) -> bytes:
-        """The former name of `sbom`.
-
-        Args:
-            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
-        """
-        return await self._client.invoke("ClusterHandle.software_bill", {
             "uid": self.uid,
             "report": report,
             "image": image,

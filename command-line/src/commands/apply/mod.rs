@@ -62,8 +62,8 @@ pub(crate) struct ApplyArguments {
     #[command(flatten)]
     schedule: ScheduleArgs,
     /// Start even if Palette's validation fails, or too few machines are free and the cluster must wait. Safety checks still apply
-    #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
-    despite_blockers: bool,
+    #[arg(long, help_heading = CLUSTER_OPTIONS)]
+    ignore_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
     #[arg(long, value_name = "FILE", conflicts_with = "bootstrap_kubeconfig", help_heading = CLUSTER_OPTIONS)]
     manifest: Option<PathBuf>,
@@ -121,7 +121,7 @@ pub(crate) async fn apply_documents(
         let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
-            .ignore_validation(arguments.despite_blockers)
+            .ignore_validation(arguments.ignore_blockers)
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
         match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),
@@ -146,7 +146,7 @@ pub(crate) async fn apply_documents(
         members: review.members(),
         options: ApplyOptions::new()
             .approve_repave(arguments.approve_repave)
-            .despite_blockers(arguments.despite_blockers),
+            .ignore_blockers(arguments.ignore_blockers),
         manifest: arguments
             .manifest
             .clone()
@@ -193,7 +193,7 @@ impl ApplyArguments {
             ),
             (
                 "--ignore-blockers",
-                self.despite_blockers,
+                self.ignore_blockers,
                 OptionScope::AllButPools,
             ),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),

@@ -243,7 +243,7 @@ impl<'a> Review<'a> {
         let is_feasible = previews
             .iter()
             .all(|preview| preview.as_ref().is_ok_and(AnyPreview::feasible));
-        let waits_for_resources = self.arguments.despite_blockers || self.arguments.watch;
+        let waits_for_resources = self.arguments.ignore_blockers || self.arguments.watch;
         if is_feasible || waits_for_resources {
             return Ok(());
         }

@@ -74,7 +74,7 @@ pub(super) async fn run(
         driver = driver.plan(plan);
     }
 
-    let options = ApplyOptions::new().despite_blockers(arguments.ignore_blockers);
+    let options = ApplyOptions::new().ignore_blockers(arguments.ignore_blockers);
     run_with_progress(invocation, driver.upgrade_gateway(name, &options)).await?;
     log!("Gateway \"{name}\" is running.");
     Ok(())

@@ -377,7 +377,7 @@ impl Rule {
                     .iter()
                     .filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())));
                 let annotations: BTreeMap<String, String> = annotations.collect();
-                json!(pools::rename_notes(&annotations, |name| pseudonyms
+                json!(pools::rename_annotations(&annotations, |name| pseudonyms
                     .pseudonym_for("machine-pool", name)))
             }
             (_, Value::String(text)) => self.anonymize_text(pseudonyms, text),

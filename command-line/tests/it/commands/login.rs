@@ -64,7 +64,7 @@ async fn login_preserves_profiles_written_by_other_cli_versions() {
         .collect();
     std::fs::create_dir(folder.path().join("palette-maas")).unwrap();
 
-    // The first release wrote no version. A later release may write any structure.
+    // A stored profile can lack the version. One of a later version can have any structure.
     let newer = json!({"version": "2", "keys": ["a", "b"]});
     let profiles = json!({"old": servers, "version": servers, "newer": newer});
     std::fs::write(&file, profiles.to_string()).unwrap();
@@ -88,7 +88,7 @@ async fn login_preserves_profiles_written_by_other_cli_versions() {
     assert_eq!(read()["newer"], newer);
     assert_eq!(read()["version"], json!(servers));
     assert_eq!(read()["old"], Value::Null);
-    // The first release can only read string values.
+    // The format has only string values.
     assert!(
         read()["lab"]
             .as_object()

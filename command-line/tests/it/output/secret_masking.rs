@@ -102,7 +102,7 @@ async fn hardware_test_script_password_is_never_stored() {
     let interrupted = machine().await;
     assert!(!interrupted.contains(SECRET), "{interrupted}");
 
-    // Earlier releases stored the password.
+    // A stored annotation can contain the password.
     let interrupted: Value = serde_json::from_str(&interrupted).unwrap();
     let annotation = interrupted["workload_annotations"]["palette-maas.service"]
         .as_str()

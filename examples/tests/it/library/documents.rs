@@ -2,7 +2,7 @@
 
 use palette_maas::driver::{self, AnyDocument, DocumentSet};
 use palette_maas::lifecycle::spec;
-use palette_maas::pools::{PoolDriver, ServiceOptions};
+use palette_maas::pools::{self, PoolDriver, PoolsDocument, ServiceOptions};
 use serde_json::{Value, from_value, json};
 
 use super::{maas_builder, start};
@@ -19,22 +19,22 @@ fn fields(kind: &str) -> Value {
 #[test]
 fn every_kind_converts_and_hides_its_secrets() {
     macro_rules! convert {
-        ($kind:literal, $name:ident) => {{
-            let read: driver::$name = from_value(fields($kind)).unwrap();
+        ($kind:literal, $module:ident::$name:ident) => {{
+            let read: $module::$name = from_value(fields($kind)).unwrap();
             let plain = spec::$name::from(read.clone());
-            let written = json!(driver::$name::from(plain.clone()));
+            let written = json!($module::$name::from(plain.clone()));
             assert!(written.to_string().contains(SECRET));
-            assert_eq!(*from_value::<driver::$name>(written).unwrap(), plain);
+            assert_eq!(*from_value::<$module::$name>(written).unwrap(), plain);
             assert!(!format!("{read:?}").contains(SECRET), "{read:#?}");
             AnyDocument::from(plain)
         }};
     }
 
     let set = DocumentSet::new([
-        convert!("cluster", ClusterDocument),
-        convert!("gateway", GatewayDocument),
-        convert!("pools", PoolsDocument),
-        convert!("profile", ProfileDocument),
+        convert!("cluster", driver::ClusterDocument),
+        convert!("gateway", driver::GatewayDocument),
+        convert!("pools", pools::PoolsDocument),
+        convert!("profile", driver::ProfileDocument),
     ])
     .unwrap();
     assert_eq!(set.documents().len(), 4);
@@ -45,7 +45,7 @@ fn every_kind_converts_and_hides_its_secrets() {
 async fn plans_and_results_hide_user_data_and_test_parameters() {
     let (servers, _connection) = start().await;
     let driver = PoolDriver::new(maas_builder(&servers).build().unwrap());
-    let pools: driver::PoolsDocument = from_value(fields("pools")).unwrap();
+    let pools: PoolsDocument = from_value(fields("pools")).unwrap();
     let options: ServiceOptions =
         from_value(json!({"parameters": {"fio": {"url": SECRET}}})).unwrap();
 
@@ -66,7 +66,7 @@ fn converted_document_keeps_the_content_of_its_files() {
 
     let text =
         "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy, user_data: data.yaml}]}";
-    let pools = driver::PoolsDocument::parse(text, &file).unwrap();
+    let pools = PoolsDocument::parse(text, &file).unwrap();
     assert_eq!(json!(pools)["pools"][0]["user_data"], content);
     assert_eq!(
         json!(pools),

@@ -70,16 +70,6 @@ pub struct Limit {
 }
 
 impl Definition {
-    /// Returns the name to use instead, if the call exists only for earlier programs.
-    #[doc(hidden)]
-    pub fn superseded_by(&self) -> Option<&'static str> {
-        match self.name {
-            "cluster.wait_ready" | "cluster.wait_running" => Some("wait_running_and_healthy"),
-            "scan.software_bill" => Some("sbom"),
-            _ => None,
-        }
-    }
-
     /// Returns whether the call is a stream that has no natural end. Such a call polls, so it declares no request.
     #[doc(hidden)]
     pub const fn is_endless(&self) -> bool {
@@ -309,9 +299,4 @@ async fn run_call<A: Api>(client: A, name: &str, mut given: CallArgs) -> Result<
         }
         None => client.send(definition, given).await,
     }
-}
-
-/// Whether an option has this name only for existing programs, so that help, hints and references omit it.
-pub fn is_former_name(name: &str) -> bool {
-    matches!(name, "agreed" | "at_once" | "despite_blockers")
 }

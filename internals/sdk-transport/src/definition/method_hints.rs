@@ -42,15 +42,13 @@ const DISRUPTIVE_VERBS: [&str; 33] = [
 ];
 
 /// The other disruptive calls. Their first word also starts harmless calls.
-const DISRUPTIVE_CALLS: [&str; 25] = [
+const DISRUPTIVE_CALLS: [&str; 23] = [
     "add_chassis",
     "add_node_pool",
     "call",
     "create",
     "create_config",
     "create_node_pool",
-    "install_gateway",
-    "keep",
     "mark_broken",
     "power_cycle",
     "power_off",
@@ -151,8 +149,6 @@ fn format_call<'b, A: Api>(
         let mut calls = blocks.flat_map(|block| block.calls);
         let call =
             calls.find(|entry| entry.definition.public && entry.definition.function == function)?;
-        // A former name leads to today's.
-        let function = call.definition.superseded_by().unwrap_or(function);
         let keys = match keys(block) {
             keys if block.keys.is_empty() || keys.is_empty() => String::new(),
             keys => format!("({keys})"),

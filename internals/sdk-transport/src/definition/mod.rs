@@ -30,8 +30,6 @@ pub use answer::{Answer, Answered};
 pub use arguments::{CallArgs, FromArg, IntoMany, Progress, ToArg};
 #[doc(hidden)]
 pub use arguments::{take_field, take_options};
-#[doc(hidden)]
-pub use block::is_former_name;
 pub use block::{
     Api, Block, ByHand, BytesAs, Definition, Entry, Limit, Operation, Right, find, invoke,
     operations,
@@ -59,13 +57,6 @@ pub use schema::{
     Type, Written,
 };
 pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, Slot};
-
-// Former names, kept for compatibility.
-#[doc(hidden)]
-pub use self::{
-    CallArgs as Given, FromArg as Taken, NameCache as Remembered, NameResolver as Asked,
-    ToArg as Give,
-};
 
 #[doc(hidden)]
 pub use crate::{answered, readable, taken, taken_options};

@@ -109,8 +109,7 @@ impl Effect {
 /// [`preview`](crate::preview()) uses it, and you can use it to test your own policy.
 ///
 /// ```
-/// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::{ClusterSpec, Machine, MachineStatus, Pace, PoolSpec, Simulation, World, decide};
+/// use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Pace, PoolSpec, Simulation, World, decide};
 ///
 /// let mut world = World::new(1_770_000_000_000);
 /// world.observed.machines.push(Machine::ready("m1", "z1", 16, 65_536, 500));

@@ -71,10 +71,10 @@ fn shortage_is_rejected_with_counts_or_queued_on_request() {
 fn shortage_reports_all_arguments_and_quarantine() {
     let mut world = world_without_clusters(1);
     let until = NOW + 1_740_000;
-    let quarantine = MachineMemory {
+    let quarantine = literal!(MachineMemory {
         quarantined_until_ms: Some(until),
         ..MachineMemory::default()
-    };
+    });
     world.memory.machines.insert("f1".into(), quarantine);
     let mut wanted = control_plane_cluster("new", 1);
     let pool = wanted.control_plane.as_mut().unwrap();
@@ -174,10 +174,12 @@ fn unknown_subnet_is_reported() {
 fn duplicate_endpoint_address_is_rejected() {
     let mut world = running_world();
     add_subnet(&mut world, 50);
-    let on = |vip: &str| NetSpec {
-        subnet: Some("s1".into()),
-        vip: vip.parse().ok(),
-        ..NetSpec::default()
+    let on = |vip: &str| {
+        literal!(NetSpec {
+            subnet: Some("s1".into()),
+            vip: vip.parse().ok(),
+            ..NetSpec::default()
+        })
     };
     world.desired.clusters[0].network = on("10.10.0.9");
     let with = |vip| create_request(control_plane_cluster("new", 1).network(on(vip)));
@@ -245,10 +247,10 @@ fn capacity_counts_only_allocatable_machines() {
     machines[5].arch = "arm64/generic".into();
     world.memory.machines.insert(
         "f7".into(),
-        MachineMemory {
+        literal!(MachineMemory {
             quarantined_until_ms: Some(NOW + 1),
             ..MachineMemory::default()
-        },
+        }),
     );
     let mut wanted = control_plane_cluster("new", 1);
     let pool = wanted.control_plane.as_mut().unwrap();
@@ -340,10 +342,10 @@ fn address_shortage_fails_at_steady_state_and_warns_at_peak() {
         world
     };
     let mut wanted = control_plane_cluster("new", 3).worker(PoolSpec::worker("w", 5));
-    wanted.network = NetSpec {
+    wanted.network = literal!(NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
-    };
+    });
     assert_eq!(
         refusal_code(&with(8), &create_request(wanted.clone())),
         Code::IpShort

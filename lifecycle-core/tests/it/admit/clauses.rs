@@ -29,10 +29,10 @@ fn add_pending_allocation(world: &mut World) {
         system_id: "f1".into(),
         zone: "z1".into(),
     };
-    world.observed.pending.push(PendingAction {
-        action: Action::new("c1", "w", "w-3", verb),
-        issued_ms: NOW - 1000,
-    });
+    world.observed.pending.push(PendingAction::new(
+        Action::new("c1", "w", "w-3", verb),
+        NOW - 1000,
+    ));
 }
 
 fn without_spare(mut world: World) -> World {
@@ -131,12 +131,12 @@ fn palette_gateway_reserves_its_name_and_rejects_clusters_while_deleting() {
     let mut world = World::new(NOW);
     add_free_machines(&mut world, 1, 16);
     let mut says = |word: &str, request: &Request| {
-        let seen = PcgObs {
+        let seen = literal!(PcgObs {
             state: Some(word.into()),
             healthy: true,
             size: 1,
             version: None,
-        };
+        });
         world.observed.pcgs.insert("g9".into(), seen);
         lifecycle_core::admit(request, &world).err().map(|r| r.code)
     };
@@ -204,17 +204,17 @@ fn a_degraded_gateway_may_be_upgraded_as_long_as_etcd_has_its_majority() {
 fn palette_gateway_upgrades_only_while_reported_healthy() {
     let mut world = World::new(NOW);
     add_free_machines(&mut world, 3, 16);
-    world.desired.pcgs.push(PcgSpec {
+    world.desired.pcgs.push(literal!(PcgSpec {
         managed_by: ManagedBy::Palette,
         ..PcgSpec::new("g1", PoolSpec::control_plane("gw", 1)).requested_ms(NOW - 9000)
-    });
+    }));
     for healthy in [true, false] {
-        let seen = PcgObs {
+        let seen = literal!(PcgObs {
             state: Some("running".into()),
             healthy,
             size: 1,
             version: None,
-        };
+        });
         world.observed.pcgs.insert("g1".into(), seen);
         if healthy {
             expect_admission(&world, &gateway_upgrade_request(None));

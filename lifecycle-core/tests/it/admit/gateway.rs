@@ -72,10 +72,10 @@ fn growing_a_gateway_needs_machines_and_addresses() {
     );
     let with_addresses = |free_ips| {
         let mut world = gateway_world(1, 2);
-        world.desired.pcgs[0].network = NetSpec {
+        world.desired.pcgs[0].network = literal!(NetSpec {
             subnet: Some("s1".into()),
             ..NetSpec::default()
-        };
+        });
         add_subnet(&mut world, free_ips);
         world
     };
@@ -170,10 +170,10 @@ fn gateway_in_use_cannot_be_deleted() {
     world.desired.clusters.push(gone);
     world.observed.clusters.insert(
         "c0".into(),
-        ClusterObs {
+        literal!(ClusterObs {
             state: Some("deleted".into()),
             ..ClusterObs::default()
-        },
+        }),
     );
     let refusal = expect_refusal(&world, &delete_request());
     assert_eq!(
@@ -238,11 +238,11 @@ fn cluster_accepts_a_busy_gateway_but_not_a_deleting_gateway() {
     add_free_machines(&mut world, 1, 16);
     world.observed.pcgs.insert(
         "g1".into(),
-        PcgObs {
+        literal!(PcgObs {
             state: Some("Running".into()),
             healthy: true,
             ..PcgObs::default()
-        },
+        }),
     );
     expect_admission(&world, &create_request(cluster.clone()));
     world.observed.pcgs.get_mut("g1").unwrap().state = Some("Deleted".into());
@@ -259,12 +259,12 @@ fn palette_gateway_uses_the_state_reported_by_palette() {
     let mut says = |state: &str, healthy: bool| {
         world.observed.pcgs.insert(
             "g1".into(),
-            PcgObs {
+            literal!(PcgObs {
                 state: Some(state.into()),
                 healthy,
                 size: 1,
                 version: None,
-            },
+            }),
         );
         world.clone()
     };
@@ -332,7 +332,7 @@ fn creating_a_gateway() {
         refusal_code(&world, &gateway(1, Strategy::ContractFirst)),
         Code::CpContractSingle
     );
-    let taken = World { desired, ..world };
+    let taken = literal!(World { desired, ..world });
     assert_eq!(
         refusal_code(&taken, &gateway(1, Strategy::ExpandFirst)),
         Code::NameTaken
@@ -350,12 +350,12 @@ fn palette_gateway_needs_machines_for_added_nodes() {
     let mut world = gateway_world(1, 2);
     world.desired.pcgs[0].managed_by = ManagedBy::Palette;
     world.observed.nodes.clear();
-    let seen = PcgObs {
+    let seen = literal!(PcgObs {
         state: Some("Running".into()),
         healthy: true,
         size: 1,
         ..PcgObs::default()
-    };
+    });
     world.observed.pcgs.insert("g1".into(), seen);
     expect_admission(&world, &resize_request(3));
     world.observed.machines.retain(|m| m.system_id != "f1");

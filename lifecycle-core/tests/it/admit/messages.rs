@@ -47,10 +47,10 @@ fn warning_with_code(code: Code, admission: Admission) -> RefusalOrFinding {
 fn validation_finding(code: Code, change: impl FnOnce(&mut ClusterSpec)) -> RefusalOrFinding {
     let mut cluster = cluster_spec();
     change(&mut cluster);
-    let desired = Desired {
+    let desired = literal!(Desired {
         clusters: vec![cluster],
         ..Desired::default()
-    };
+    });
     finding_with_code(code, validate(&desired))
 }
 
@@ -64,26 +64,26 @@ fn network_finding(
     let mut world = World::new(NOW);
     add_subnet(&mut world, free_ips);
     let cluster = |(i, pods): (usize, &&str)| {
-        let mut net = NetSpec {
+        let mut net = literal!(NetSpec {
             subnet: Some("s1".into()),
             pod_cidr: pods.parse().ok(),
             ..NetSpec::default()
-        };
+        });
         change(&mut net);
         let pool = PoolSpec::control_plane("cp", 3);
         ClusterSpec::new(format!("c{i}"))
             .control_plane(pool)
             .network(net)
     };
-    let desired = Desired {
+    let desired = literal!(Desired {
         clusters: pods.iter().enumerate().map(cluster).collect(),
         ..Desired::default()
-    };
-    let plan = plan_network(&NetworkInput {
+    });
+    let plan = plan_network(&literal!(NetworkInput {
         desired,
         subnets: world.observed.subnets,
         ..NetworkInput::default()
-    });
+    }));
     finding_with_code(code, plan.findings)
 }
 
@@ -447,17 +447,17 @@ fn network_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             let mut world = World::new(NOW);
             add_subnet(&mut world, 9);
             world.observed.subnets[0].cidr = "192.168.10.0/24".parse().unwrap();
-            let plan = plan_network(&NetworkInput {
-                desired: Desired {
-                    clusters: vec![cluster_spec().network(NetSpec {
+            let plan = plan_network(&literal!(NetworkInput {
+                desired: literal!(Desired {
+                    clusters: vec![cluster_spec().network(literal!(NetSpec {
                         subnet: Some("s1".into()),
                         ..NetSpec::default()
-                    })],
+                    }))],
                     ..Desired::default()
-                },
+                }),
                 subnets: world.observed.subnets,
                 ..NetworkInput::default()
-            });
+            }));
             finding_with_code(Code::MaasDefaultSubnet, plan.findings)
         }),
         (
@@ -516,11 +516,7 @@ fn other_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             Code::TaintEffect,
             "",
             validation_finding(Code::TaintEffect, |c| {
-                c.workers[0].taints.push(Taint {
-                    key: "gpu".into(),
-                    value: None,
-                    effect: "Never".into(),
-                });
+                c.workers[0].taints.push(Taint::new("gpu", "", "Never"));
             }),
         ),
         (
@@ -634,10 +630,10 @@ fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             finding_with_code(Code::ZoneSpread, plan.risks)
         }),
         (Code::WouldWait, "", {
-            let theirs = PreviewOptions {
+            let theirs = literal!(PreviewOptions {
                 planner: Some(lifecycle_core::Planner::ClusterApi),
                 ..PreviewOptions::default()
-            };
+            });
             let mut world = rolling(Strategy::ContractFirst);
             let workers = &mut world.desired.clusters[0].workers[0];
             (workers.strategy, workers.revision) = (Strategy::ContractFirst, "r2".into());
@@ -645,10 +641,10 @@ fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             finding_with_code(Code::WouldWait, preview_world(&world, &theirs).risks)
         }),
         (Code::MaxSteps, "", {
-            let few = PreviewOptions {
+            let few = literal!(PreviewOptions {
                 max_steps: 3,
                 ..PreviewOptions::default()
-            };
+            });
             let plan = preview_world(&rolling(Strategy::ContractFirst), &few);
             finding_with_code(Code::MaxSteps, plan.blockers)
         }),
@@ -660,7 +656,7 @@ fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
         (Code::Frozen, "", {
             let mut world = running_world();
             world.desired.clusters[0].workers[0].revision = "r2".into();
-            let frozen = RolloutMemory {
+            let frozen = literal!(RolloutMemory {
                 revision: "r2".into(),
                 started_ms: NOW - 60_000,
                 last_progress_ms: NOW - 60_000,
@@ -668,13 +664,13 @@ fn warning_message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
                 failed_ms: Some(NOW - 30_000),
                 frozen_ms: Some(NOW - 30_000),
                 ..RolloutMemory::default()
-            };
-            let pool = PoolMemory {
+            });
+            let pool = literal!(PoolMemory {
                 last_k: 2,
                 reached: Some(2),
                 rollout: Some(frozen),
                 ..PoolMemory::default()
-            };
+            });
             world.memory.pools.insert("c1/w".into(), pool);
             plan_blocker(Code::Frozen, &world)
         }),

@@ -33,10 +33,10 @@ fn world_deleting_for(later: Millis) -> World {
     world.desired.clusters[0].delete_requested_ms = Some(NOW);
     world.memory.clusters.insert(
         "c1".into(),
-        ClusterMemory {
+        literal!(ClusterMemory {
             terminating_since_ms: Some(NOW),
             ..ClusterMemory::default()
-        },
+        }),
     );
     world.now_ms = NOW + later;
     world.observed.as_of_ms = world.now_ms;
@@ -173,11 +173,7 @@ fn extreme_timestamp_does_not_allow_early_force_delete() {
         refusal_code(&world, &force_delete_request()),
         Code::ForceTooEarly
     );
-    let forced = lifecycle_core::ForceDelete {
-        requested_ms: end,
-        actor_role: Role::TenantAdmin,
-        reason: String::new(),
-    };
+    let forced = lifecycle_core::ForceDelete::new(end, Role::TenantAdmin, String::new());
     world.desired.clusters[0].force_delete = Some(forced);
     let ends = |a: &lifecycle_core::Action| a.id.ends_with("finish_deleted");
     assert!(!lifecycle_core::decide(&world).actions.iter().any(ends));
@@ -188,13 +184,13 @@ fn palette_cluster_uses_the_state_reported_by_palette() {
     let mut world = running_world();
     world.desired.clusters[0].managed_by = ManagedBy::Palette;
     let mut says = |state: &str, aborted: bool| {
-        let seen = ClusterObs {
+        let seen = literal!(ClusterObs {
             state: Some(state.into()),
             deletion_started_ms: (state == "Deleting" && !aborted).then_some(NOW - 1_000_000),
             abort_started_ms: aborted.then_some(NOW - 1_000_000),
             provisioned_ms: (state == "Running").then_some(NOW - 6_000_000),
             ..ClusterObs::default()
-        };
+        });
         world.observed.clusters.insert("c1".into(), seen);
         world.clone()
     };
@@ -232,7 +228,7 @@ fn delete_takes_effect_after_the_clock_is_set_back() {
     world.now_ms = complete - 60_000;
     let desired = expect_admission(&world, &delete_request()).desired;
     assert_eq!(desired.clusters[0].delete_requested_ms, Some(complete));
-    let decision = lifecycle_core::decide(&World { desired, ..world });
+    let decision = lifecycle_core::decide(&literal!(World { desired, ..world }));
     assert_eq!(
         decision.status.clusters["c1"].state,
         lifecycle_core::State::Deleting
@@ -242,11 +238,7 @@ fn delete_takes_effect_after_the_clock_is_set_back() {
 #[test]
 fn premature_force_delete_is_replaced_by_a_new_request() {
     let mut world = world_deleting_for(900_000);
-    let early = lifecycle_core::ForceDelete {
-        requested_ms: NOW + 1,
-        actor_role: Role::TenantAdmin,
-        reason: "too early".into(),
-    };
+    let early = lifecycle_core::ForceDelete::new(NOW + 1, Role::TenantAdmin, "too early");
     world.desired.clusters[0].force_delete = Some(early);
     let desired = expect_admission(&world, &force_delete_request()).desired;
     let stamp = desired.clusters[0].force_delete.clone().unwrap();

@@ -262,10 +262,10 @@ fn scale_up_needs_free_machines() {
 #[test]
 fn update_needs_free_addresses_as_well_as_free_machines() {
     let mut world = running_world();
-    world.desired.clusters[0].network = NetSpec {
+    world.desired.clusters[0].network = literal!(NetSpec {
         subnet: Some("s1".into()),
         ..NetSpec::default()
-    };
+    });
     add_subnet(&mut world, 0);
     let admission = expect_admission(&world, &new_revision_request(&world));
     let rules: Vec<_> = admission
@@ -441,7 +441,7 @@ fn unapproved_change_keeps_the_approved_revision() {
     );
 
     // A second change before the approval does not make the first one approved.
-    let world = World { desired, ..world };
+    let world = literal!(World { desired, ..world });
     let again = expect_admission(
         &world,
         &update_request(changed_spec(&world, |c| {
@@ -458,10 +458,10 @@ fn unapproved_change_keeps_the_approved_revision() {
     assert_eq!(reverted.clusters[0].repave, Repave::Reverted);
     assert_eq!(
         refusal_code(
-            &World {
+            &literal!(World {
                 desired: reverted,
                 ..world.clone()
-            },
+            }),
             &revert_request()
         ),
         Code::RepaveNotApproved
@@ -482,9 +482,11 @@ fn change_after_a_revert_needs_a_new_approval() {
     let asked = update_request(changed_spec(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
     }));
-    let with = |request: &Request, world: &World| World {
-        desired: expect_admission(world, request).desired,
-        ..world.clone()
+    let with = |request: &Request, world: &World| {
+        literal!(World {
+            desired: expect_admission(world, request).desired,
+            ..world.clone()
+        })
     };
     let world = with(&revert_request(), &with(&asked, &world));
     assert_eq!(
@@ -533,10 +535,10 @@ fn approval_checks_for_a_spare() {
         })),
     );
     assert_eq!(warning_codes(&pending), [], "nothing is rolled yet");
-    let world = World {
+    let world = literal!(World {
         desired: pending.desired,
         ..world
-    };
+    });
     assert_eq!(
         warning_codes(&expect_admission(&world, &approve_request())),
         [Code::NoSpare]
@@ -658,11 +660,11 @@ fn incomplete_pool_can_be_updated_without_free_machines() {
     world.observed.nodes.retain(|n| n.id != "w-2");
     world.observed.clusters.insert(
         "c1".into(),
-        ClusterObs {
+        literal!(ClusterObs {
             initialized: true,
             provisioned_ms: Some(NOW - 6_000_000),
             ..ClusterObs::default()
-        },
+        }),
     );
     expect_admission(
         &world,
@@ -694,10 +696,10 @@ fn approval_needs_a_fresh_observation() {
     let pending = update_request(changed_spec(&world, |c| {
         (c.repave, c.workers[0].revision) = (Repave::Pending, "r2".into());
     }));
-    let mut world = World {
+    let mut world = literal!(World {
         desired: expect_admission(&world, &pending).desired,
         ..world
-    };
+    });
     world.observed.as_of_ms = NOW - 600_001;
     assert_eq!(refusal_code(&world, &approve_request()), Code::StaleInput);
     expect_admission(&world, &revert_request());

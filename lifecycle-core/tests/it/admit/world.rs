@@ -68,19 +68,21 @@ pub(crate) fn add_joined_node(world: &mut World, cluster: &str, pool: &str, k: u
 
 /// Gives each of these nodes a healthy etcd voter.
 pub(crate) fn set_etcd_voters(world: &mut World, cluster: &str, nodes: &[&str]) {
-    let members = nodes.iter().enumerate().map(|(i, node)| EtcdMember {
-        member_id: format!("e{i}"),
-        name: (*node).into(),
-        node: Some((*node).into()),
-        healthy: Tri::True,
-        leader: i + 1 == nodes.len(),
-        ..EtcdMember::default()
+    let members = nodes.iter().enumerate().map(|(i, node)| {
+        literal!(EtcdMember {
+            member_id: format!("e{i}"),
+            name: (*node).into(),
+            node: Some((*node).into()),
+            healthy: Tri::True,
+            leader: i + 1 == nodes.len(),
+            ..EtcdMember::default()
+        })
     });
-    let view = EtcdView {
+    let view = literal!(EtcdView {
         as_of_ms: NOW,
         reachable: true,
         members: members.collect(),
-    };
+    });
     world.observed.etcd.insert(cluster.into(), view);
 }
 
@@ -91,10 +93,10 @@ pub(crate) fn provisioning_world() -> World {
     set_etcd_voters(&mut world, "c1", &["cp-1"]);
     world.observed.clusters.insert(
         "c1".into(),
-        ClusterObs {
+        literal!(ClusterObs {
             initialized: true,
             ..ClusterObs::default()
-        },
+        }),
     );
     world
 }
@@ -142,10 +144,10 @@ pub(crate) fn deleted_world() -> World {
     let mut world = pending_world();
     world.observed.clusters.insert(
         "c1".into(),
-        ClusterObs {
+        literal!(ClusterObs {
             state: Some("deleted".into()),
             ..ClusterObs::default()
-        },
+        }),
     );
     world
 }
@@ -167,24 +169,21 @@ pub(crate) fn add_running_gateway(world: &mut World, size: u32) {
         "g1",
         &names.iter().map(String::as_str).collect::<Vec<_>>(),
     );
-    let seen = ClusterObs {
+    let seen = literal!(ClusterObs {
         initialized: true,
         provisioned_ms: Some(NOW - 9_000_000),
         ..ClusterObs::default()
-    };
+    });
     world.observed.clusters.insert("g1".into(), seen);
 }
 
 /// Adds a machine subnet with `free_ips` free addresses.
 pub(crate) fn add_subnet(world: &mut World, free_ips: u32) {
     let cidr = "10.10.0.0/24".parse().unwrap();
-    world.observed.subnets.push(Subnet {
-        id: "s1".into(),
-        cidr,
-        free_ips,
-        gateway: None,
-        reserved: Vec::new(),
-    });
+    world
+        .observed
+        .subnets
+        .push(Subnet::new("s1", cidr, free_ips));
 }
 
 /// Returns the desired cluster spec with `change` applied.

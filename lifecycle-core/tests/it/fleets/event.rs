@@ -308,13 +308,13 @@ impl Fleet {
                 self.next_id += 1;
                 let id = format!("n{}", self.next_id);
                 self.pick_cluster(k).map(|c| {
-                    let c = ClusterSpec {
+                    let c = literal!(ClusterSpec {
                         id,
                         delete_requested_ms: None,
                         abort_requested_ms: None,
                         force_delete: None,
                         ..c
-                    };
+                    });
                     Request::Create {
                         cluster: Box::new(c),
                         queue_if_short: k % 2 == 0,

@@ -113,10 +113,7 @@ impl Fleet {
             self.check_quorums(&before, &a.id);
             if self.stale.is_some() {
                 let issued_ms = self.sim.world.now_ms;
-                self.begun.push(PendingAction {
-                    action: a.clone(),
-                    issued_ms,
-                });
+                self.begun.push(PendingAction::new(a.clone(), issued_ms));
             }
         }
         if let Some((_, left)) = &mut self.stale {

@@ -382,11 +382,11 @@ fn call_engine(
             canonical_json(&findings).unwrap()
         }
         What::PlanNetwork(_) => {
-            let plan = plan_network(&NetworkInput {
-                desired: seen.desired.clone(),
-                subnets: seen.observed.subnets.clone(),
-                policy: seen.policy.clone(),
-            });
+            let mut input = NetworkInput::default();
+            input.desired = seen.desired.clone();
+            input.subnets = seen.observed.subnets.clone();
+            input.policy = seen.policy.clone();
+            let plan = plan_network(&input);
             for (id, n) in &plan.owners {
                 r.tokens.push(format!("{id}={}/{}", n.steady, n.peak));
             }

@@ -136,10 +136,10 @@ fn pending_action_is_not_repeated() {
         system_id: "f1".into(),
         zone: "z1".into(),
     };
-    w.observed.pending.push(PendingAction {
-        action: Action::new("c", "w", "w-4", given),
-        issued_ms: T0 - 1000,
-    });
+    w.observed.pending.push(PendingAction::new(
+        Action::new("c", "w", "w-4", given),
+        T0 - 1000,
+    ));
     assert_never(&[first_step(w)], &[control], "I-M1, G45", is_allocation);
 }
 
@@ -176,11 +176,11 @@ fn deleting_world() -> World {
 fn rejected_force_delete_never_runs() {
     for (early, fires) in [(1, false), (0, true)] {
         let mut w = deleting_world();
-        w.desired.clusters[0].force_delete = Some(ForceDelete {
-            requested_ms: T0 + 900_000 - early,
-            actor_role: Role::TenantAdmin,
-            reason: String::new(),
-        });
+        w.desired.clusters[0].force_delete = Some(ForceDelete::new(
+            T0 + 900_000 - early,
+            Role::TenantAdmin,
+            String::new(),
+        ));
         w.now_ms = T0 + 2_000_000;
         w.observed.as_of_ms = w.now_ms;
         let forced = |a: &Action| matches!(a.verb, Verb::FinishDeleted { forced: true, .. });
@@ -286,10 +286,10 @@ fn cluster_starts_only_with_all_its_machines() {
 #[test]
 fn node_creation_needs_a_free_address() {
     let subnet = |w: &mut World, free_ips| {
-        w.desired.clusters[0].network = NetSpec {
+        w.desired.clusters[0].network = literal!(NetSpec {
             subnet: Some("s".into()),
             ..NetSpec::default()
-        };
+        });
         let s: Subnet = serde_json::from_value(
             serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips}),
         )

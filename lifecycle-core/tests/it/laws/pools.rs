@@ -155,9 +155,11 @@ fn remediation_stops_above_max_unhealthy() {
 fn worker_is_never_newer_than_the_control_plane() {
     // The control plane is upgrading from 1.33 to 1.34, and the pool's only worker is lost.
     let mut w = world_with_spares(2);
-    let at = |p: PoolSpec, minor| PoolSpec {
-        k8s_version: Some(Version::new(1, minor, 0)),
-        ..p
+    let at = |p: PoolSpec, minor| {
+        literal!(PoolSpec {
+            k8s_version: Some(Version::new(1, minor, 0)),
+            ..p
+        })
     };
     let spec = ClusterSpec::new("c")
         .control_plane(at(PoolSpec::control_plane("cp", 3), 33))

@@ -27,11 +27,11 @@ fn decide_with_two_rollouts(free_ips: u32) -> TraceStep {
 #[test]
 fn second_rollout_may_exceed_planned_peak_but_not_free_addresses() {
     let taken = decide_with_two_rollouts(1);
-    let plan = plan_network(&NetworkInput {
+    let plan = plan_network(&literal!(NetworkInput {
         desired: taken.world.desired.clone(),
         subnets: taken.world.observed.subnets.clone(),
         policy: taken.world.policy.clone(),
-    });
+    }));
     assert_eq!((plan.owners["c"].steady, plan.owners["c"].peak), (6, 7));
     // Eight addresses are in use: five nodes, the endpoint, w-3 and now cp-4.
     let created: Vec<_> = taken.actions().filter(|(_, a)| is_allocation(a)).collect();

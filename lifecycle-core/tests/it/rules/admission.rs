@@ -164,10 +164,7 @@ fn capacity_check_keeps_a_spare_only_for_a_control_plane_that_expands_first() {
 fn capacity_check_tells_an_exclusion_from_a_quarantine() {
     for (until_ms, constraint) in [(T0 + 1, Constraint::Excluded), (T0, Constraint::Quarantine)] {
         let world = with(&world_with_spares(1), |world| {
-            machine_mut(world, "f1").excluded = Some(Exclusion {
-                why: "noisy".into(),
-                until_ms,
-            });
+            machine_mut(world, "f1").excluded = Some(Exclusion::new("noisy", until_ms));
             world
                 .memory
                 .machines
@@ -378,13 +375,10 @@ fn rollout_waits_for_the_address_of_its_extra_node() {
     let with_addresses = |free_ips| {
         with(&worker_world(2, 1), |world| {
             let cidr = "10.10.0.0/24".parse().unwrap();
-            world.observed.subnets.push(Subnet {
-                id: "s".into(),
-                cidr,
-                free_ips,
-                gateway: None,
-                reserved: Vec::new(),
-            });
+            world
+                .observed
+                .subnets
+                .push(Subnet::new("s", cidr, free_ips));
             workers(world).subnet = Some("s".into());
         })
     };
@@ -416,11 +410,7 @@ fn forge_requests(spec: &mut ClusterSpec) {
         spec.delete_requested_ms,
         spec.abort_requested_ms,
     ) = (Some(1), Some(1), Some(1));
-    spec.force_delete = Some(ForceDelete {
-        requested_ms: 1,
-        actor_role: Role::TenantAdmin,
-        reason: String::new(),
-    });
+    spec.force_delete = Some(ForceDelete::new(1, Role::TenantAdmin, String::new()));
     spec.confirmed_off.insert("w-1".into());
     spec.reuses_name = true;
 }
@@ -446,11 +436,11 @@ fn new_spec_cannot_forge_other_requests() {
     );
 
     let plain = PcgSpec::new("g", PoolSpec::control_plane("cp", 1));
-    let forged = PcgSpec {
+    let forged = literal!(PcgSpec {
         delete_requested_ms: Some(1),
         reuses_name: true,
         ..plain.clone()
-    };
+    });
     assert_eq!(
         desired(Request::create_pcg(forged)).pcgs,
         [plain.requested_ms(T0)]

@@ -16,18 +16,18 @@ fn drops_below_size(failed_s: i64) -> bool {
     c.workers.push(PoolSpec::worker("w", 1));
     c.workers[0].min_cpu = 64;
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
-    let rollout = RolloutMemory {
+    let rollout = literal!(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 3_600_000,
         last_progress_ms: T0,
         failures: 2,
         failed_ms: Some(T0 - failed_s * 1000),
         ..RolloutMemory::default()
-    };
-    let memory = PoolMemory {
+    });
+    let memory = literal!(PoolMemory {
         rollout: Some(rollout),
         ..PoolMemory::default()
-    };
+    });
     w.memory.pools.insert("c/cp".into(), memory);
     first_step(w).actions().any(|(_, a)| is_drain(a))
 }

@@ -33,14 +33,14 @@ fn world_after_two_failed_nodes() -> World {
     w.desired.clusters.push(spec);
     let mem = w.memory.pools.entry("c/cp".into()).or_default();
     mem.last_k = 2;
-    mem.rollout = Some(RolloutMemory {
+    mem.rollout = Some(literal!(RolloutMemory {
         revision: "r1".into(),
         started_ms: T0 - 2_000_000,
         last_progress_ms: T0 - 60_000,
         failures: 2,
         failed_ms: Some(T0 - 60_000),
         ..RolloutMemory::default()
-    });
+    }));
     w
 }
 
@@ -147,11 +147,11 @@ fn waiting_rollout_wakes_when_the_quarantine_ends() {
     let mut w = worker_world(1, 0);
     start_rollout(&mut w, "w", CONTRACT);
     let until = T0 + 900_000;
-    let mem = MachineMemory {
+    let mem = literal!(MachineMemory {
         failures: vec![T0 - 1000],
         quarantined_until_ms: Some(until),
         ..MachineMemory::default()
-    };
+    });
     w.memory.machines.insert("c-w-1".into(), mem);
     let taken = first_step(w);
     assert!(is_blocked_by_rule(&taken, "W-f"));
@@ -224,22 +224,18 @@ fn cluster_behind_a_deleted_gateway_needs_an_operator() {
             .ends_with("gateway \"g\" is deleted")
     );
     // A gateway that Palette is changing is polled again.
-    let busy = PcgObs {
+    let busy = literal!(PcgObs {
         state: Some("upgrading".into()),
         healthy: true,
         ..gone
-    };
+    });
     w.observed.pcgs.insert("g".into(), busy);
     assert_eq!(first_step(w).decision.next_wakeup_ms, Some(T0 + 30_000));
 }
 
 #[test]
 fn ignored_force_delete_is_reported() {
-    let force = |at, actor_role| ForceDelete {
-        requested_ms: at,
-        actor_role,
-        reason: "x".into(),
-    };
+    let force = |at, actor_role| ForceDelete::new(at, actor_role, "x");
     let mut w = worker_world(1, 0);
     w.desired.clusters[0].force_delete = Some(force(T0, Role::TenantAdmin));
     let refused = |w: &World| {
@@ -319,10 +315,7 @@ fn each_stuck_release_has_its_own_condition() {
         .find(|a| a.id == "c/w/w-1/release")
         .unwrap()
         .clone();
-    w.observed.pending.push(PendingAction {
-        action,
-        issued_ms: T0,
-    });
+    w.observed.pending.push(PendingAction::new(action, T0));
     assert_eq!(
         count_conditions(&first_step(w), ConditionCode::ReturnStuck),
         2
@@ -444,10 +437,7 @@ fn cluster_with_a_pending_action_does_not_revert_to_pending() {
         first_step(w.clone()).decision.status.clusters["c"].state,
         State::Pending
     );
-    w.observed.pending.push(PendingAction {
-        action,
-        issued_ms: T0,
-    });
+    w.observed.pending.push(PendingAction::new(action, T0));
     assert_eq!(
         first_step(w).decision.status.clusters["c"].state,
         State::Provisioning
@@ -466,10 +456,9 @@ fn action_ids_are_unique_within_a_decision() {
     let mut other = action.clone();
     other.id = "c/w/w-1/cancel_drain".into();
     for action in [action, other] {
-        w.observed.pending.push(PendingAction {
-            action,
-            issued_ms: T0 - 9_000_000,
-        });
+        w.observed
+            .pending
+            .push(PendingAction::new(action, T0 - 9_000_000));
     }
     let taken = first_step(w);
     let notes = all_action_ids(&taken)
@@ -608,10 +597,10 @@ fn next_release_retry_is_in_the_future() {
     let mut w = worker_world(1, 0);
     machine_mut(&mut w, "c-w-1").status = MachineStatus::FailedReleasing;
     node_mut(&mut w, "c", "w-1").object = false;
-    let since = MachineMemory {
+    let since = literal!(MachineMemory {
         returning_since_ms: Some(T0 - 9_000_000),
         ..MachineMemory::default()
-    };
+    });
     w.memory.machines.insert("c-w-1".into(), since);
     let taken = first_step(w);
     assert!(all_action_ids(&taken).contains(&"c/w/w-1/release"));

@@ -67,10 +67,10 @@ fn names_replace_every_id_in_explanations_and_change_no_decision() {
             has_renamed |= expected != with_ids;
             let explain = step.decision.explain.clone();
             assert_eq!(
-                Decision {
+                literal!(Decision {
                     explain,
                     ..decision
-                },
+                }),
                 step.decision
             );
         }

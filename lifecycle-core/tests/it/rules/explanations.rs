@@ -88,10 +88,7 @@ fn contract_first_says_why_a_machine_cannot_be_reused() {
         start_rollout(world, "w", CONTRACT);
     });
     let excluded = with(&single, |world| {
-        machine_mut(world, "c-w-1").excluded = Some(Exclusion {
-            why: "it is noisy".into(),
-            until_ms: T0 + HOUR_MS,
-        });
+        machine_mut(world, "c-w-1").excluded = Some(Exclusion::new("it is noisy", T0 + HOUR_MS));
     });
     assert_says(&excluded, "c-w-1 is excluded: it is noisy");
 
@@ -142,10 +139,7 @@ fn only_a_cluster_with_a_control_plane_speaks_of_drains() {
                 "w-1",
                 lifecycle_core::Verb::DetachEndpoint { node: "w-1".into() },
             );
-            world.observed.pending.push(PendingAction {
-                action,
-                issued_ms: T0,
-            });
+            world.observed.pending.push(PendingAction::new(action, T0));
         });
         assert_says(&removing, phase);
     }

@@ -102,10 +102,10 @@ fn ready_node_on_a_free_machine_is_stale_and_not_a_conflict() {
 
 #[test]
 fn node_object_is_deleted_only_if_its_pods_cannot_run() {
-    let guard = Guard {
+    let guard = literal!(Guard {
         machine_left: true,
         ..Guard::default()
-    };
+    });
     let action = Action::new(
         "c",
         "w",
@@ -153,10 +153,10 @@ fn guards_compare_the_pool_and_the_recorded_request() {
         let action = Action::new("c", "w", "w-1", Verb::PowerOn { node: "w-1".into() });
         guard_holds(
             &world,
-            &action.guarded(Guard {
+            &action.guarded(literal!(Guard {
                 owner,
                 ..Guard::default()
-            }),
+            })),
         )
     };
     assert_eq!((owned_by("w"), owned_by("other")), (Ok(()), Err("owner")));
@@ -170,10 +170,10 @@ fn guards_compare_the_pool_and_the_recorded_request() {
         };
         guard_holds(
             &world,
-            &Action::new("c", "", "", verb).guarded(Guard {
+            &Action::new("c", "", "", verb).guarded(literal!(Guard {
                 field_absent: true,
                 ..Guard::default()
-            }),
+            })),
         )
     };
     assert_eq!((record(2), record(1)), (Ok(()), Err("field_absent")));
@@ -185,10 +185,10 @@ fn etcd_member_is_released_only_for_an_abort_that_preceded_the_end_of_provisioni
         system_id: "c-cp-1".into(),
         erase: lifecycle_core::Erase::None,
     };
-    let action = Action::new("c", "cp", "cp-1", verb).guarded(Guard {
+    let action = Action::new("c", "cp", "cp-1", verb).guarded(literal!(Guard {
         terminating_or_not_member: true,
         ..Guard::default()
-    });
+    }));
     for (before_ms, holds) in [(1, true), (0, false)] {
         let world = with(&control_plane_world(1, 0), |world| {
             world.desired.clusters[0].abort_requested_ms = world.observed.clusters["c"]

@@ -248,14 +248,14 @@ fn world_with_failed_workers(failures: u32, ago_s: i64) -> World {
     let view = w.observed.etcd.entry("c".into()).or_default();
     (view.as_of_ms, view.reachable) = (T0, true);
     add_etcd_member(&mut w, "c", "cp-1", false, Tri::True);
-    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
         revision: "r1".into(),
         started_ms: T0 - 90_000_000,
         last_progress_ms: T0 - 1000,
         failures,
         failed_ms: Some(T0 - ago_s * 1000),
         ..RolloutMemory::default()
-    });
+    }));
     w
 }
 
@@ -304,12 +304,12 @@ fn stalled_rollout_is_suspended_after_three_replacement_durations() {
         let mut w = worker_world(3, 2);
         start_rollout(&mut w, "w", CONTRACT);
         set_drain_state(&mut w, "c", "w-1", DrainState::Running);
-        w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+        w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - s * 1000,
             last_progress_ms: T0 - s * 1000,
             ..RolloutMemory::default()
-        });
+        }));
         let memory = first_step(w).decision.memory;
         let rollout = memory.pools["c/w"].rollout.as_ref().unwrap();
         assert_eq!(rollout.frozen_ms.is_some(), frozen, "after {s} s");
@@ -486,10 +486,7 @@ fn overdue_pending_action_is_reported() {
             erase: lifecycle_core::Erase::None,
         };
         let action = Action::new("c", "w", "w-1", verb);
-        w.observed.pending.push(PendingAction {
-            action,
-            issued_ms: T0 - ms,
-        });
+        w.observed.pending.push(PendingAction::new(action, T0 - ms));
         let stuck =
             |a: &Action| matches!(&a.verb, Verb::Notify { code, .. } if code == "PendingStuck");
         assert_eq!(

@@ -71,9 +71,11 @@ fn failed_locked_node_needs_an_operator() {
 
 #[test]
 fn worker_upgrade_explains_wait_for_locked_control_plane_node() {
-    let at = |p: PoolSpec, minor| PoolSpec {
-        k8s_version: Some(Version::new(1, minor, 0)),
-        ..p
+    let at = |p: PoolSpec, minor| {
+        literal!(PoolSpec {
+            k8s_version: Some(Version::new(1, minor, 0)),
+            ..p
+        })
     };
     let mut w = world_with_spares(1);
     let spec = ClusterSpec::new("c")
@@ -101,10 +103,9 @@ fn slow_deploy_request_is_not_a_failure() {
         mode: DeployMode::Init,
     };
     let action = Action::new("c", "cp", "cp-1", verb);
-    w.observed.pending.push(PendingAction {
-        action,
-        issued_ms: T0 - 150_000,
-    });
+    w.observed
+        .pending
+        .push(PendingAction::new(action, T0 - 150_000));
     let taken = first_step(w.clone());
     assert!(
         !taken.decision.actions.iter().any(is_allocation),

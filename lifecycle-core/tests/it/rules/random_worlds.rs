@@ -38,11 +38,11 @@ fn first_node_with_etcd_but_no_api_server_is_discarded() {
     w.desired.clusters.push(spec);
     add_unjoined_node(&mut w, "c", "cp", "cp-1", "f1", MachineStatus::Deployed);
     node_mut(&mut w, "c", "cp-1").created_ms = T0 - 5_000_000;
-    let view = EtcdView {
+    let view = literal!(EtcdView {
         as_of_ms: T0,
         reachable: true,
         ..EtcdView::default()
-    };
+    });
     w.observed.etcd.insert("c".into(), view);
     add_etcd_member(&mut w, "c", "cp-1", false, Tri::True);
     let t = first_step(w);
@@ -150,11 +150,11 @@ fn control_plane_machine_appearing_after_deletion_can_be_released() {
     let mut w = world_with_spares(1);
     let spec = ClusterSpec::new("c").control_plane(PoolSpec::control_plane("cp", 1));
     w.desired.clusters.push(spec);
-    let obs = ClusterObs {
+    let obs = literal!(ClusterObs {
         state: Some("deleted".into()),
         initialized: true,
         ..ClusterObs::default()
-    };
+    });
     w.observed.clusters.insert("c".into(), obs);
     let m = machine_mut(&mut w, "f1");
     m.status = MachineStatus::Deployed;
@@ -274,12 +274,12 @@ fn no_control_plane_node_is_reclaimed_while_etcd_is_unknown() {
 fn a_drained_node_whose_machine_is_being_rescued_is_not_released() {
     let mut w = worker_world(2, 1);
     start_rollout(&mut w, "w", Strategy::ContractFirst);
-    node_mut(&mut w, "c", "w-1").drain = Drain {
+    node_mut(&mut w, "c", "w-1").drain = literal!(Drain {
         by: DrainBy::Engine,
         state: DrainState::Done,
         started_ms: Some(T0 - 60_000),
         ..Drain::default()
-    };
+    });
     assert_eq!(action_ids(&first_step(w.clone())), ["c/w/w-1/release"]);
     machine_mut(&mut w, "c-w-1").status = MachineStatus::RescueMode;
     let t = first_step(w);
@@ -323,7 +323,7 @@ fn suspended_pool_is_not_refilled_ahead_of_the_control_plane_version() {
         }
         let then = T0 - 7_200_000;
         let mem = w.memory.pools.entry("c/w".into()).or_default();
-        mem.rollout = Some(RolloutMemory {
+        mem.rollout = Some(literal!(RolloutMemory {
             revision: "r2".into(),
             started_ms: then,
             last_progress_ms: then,
@@ -331,7 +331,7 @@ fn suspended_pool_is_not_refilled_ahead_of_the_control_plane_version() {
             failed_ms: Some(then),
             frozen_ms: Some(then),
             ..RolloutMemory::default()
-        });
+        }));
         let t = first_step(w);
         all_action_ids(&t).iter().any(|id| id.starts_with("c/w/"))
     };

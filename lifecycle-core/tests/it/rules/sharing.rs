@@ -186,10 +186,10 @@ fn a_machine_that_does_not_fit_is_not_reclaimed() {
 fn a_new_cluster_needs_the_endpoints_address_too() {
     let world = |free_ips: u32| {
         let mut w = crate::common::scopes::cluster_creation(3, 0, 3).world;
-        w.desired.clusters[0].network = NetSpec {
+        w.desired.clusters[0].network = literal!(NetSpec {
             subnet: Some("s".into()),
             ..NetSpec::default()
-        };
+        });
         let json = serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips});
         let s: Subnet = serde_json::from_value(json).unwrap();
         w.observed.subnets = vec![s];
@@ -380,13 +380,7 @@ fn queued_cluster_explains_its_shortage() {
     // The address shortage counts the nodes and the endpoint in the affected subnet.
     let mut w = world_with_spares(9);
     let cidr = "10.10.0.0/24".parse().unwrap();
-    w.observed.subnets.push(Subnet {
-        id: "s1".into(),
-        cidr,
-        free_ips: 3,
-        gateway: None,
-        reserved: Vec::new(),
-    });
+    w.observed.subnets.push(Subnet::new("s1", cidr, 3));
     queued(&mut w, |q| q.network.subnet = Some("s1".into()));
     assert_eq!(
         queue_explanation(w),

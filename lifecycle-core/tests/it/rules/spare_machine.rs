@@ -30,10 +30,10 @@ fn alternative_with_one_more_spare_equals_the_plan_with_that_machine() {
         }));
     }
 
-    let options = PreviewOptions {
+    let options = literal!(PreviewOptions {
         alternatives: true,
         ..PreviewOptions::default()
-    };
+    });
     for (index, world) in worlds.iter().enumerate() {
         let alternatives = preview(world, None, &options).alternatives;
         let told = alternatives

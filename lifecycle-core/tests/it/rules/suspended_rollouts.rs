@@ -12,7 +12,7 @@ use crate::common::{T0, machine_mut, pool_mut};
 fn suspended_world() -> World {
     let mut w = worker_world(5, 3);
     start_rollout(&mut w, "w", EXPAND);
-    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
         last_progress_ms: T0 - 1_000_000,
@@ -20,7 +20,7 @@ fn suspended_world() -> World {
         failed_ms: Some(T0 - 60_000),
         frozen_ms: Some(T0 - 60_000),
         ..RolloutMemory::default()
-    });
+    }));
     w
 }
 

@@ -27,12 +27,12 @@ fn machine_memory<'w>(world: &'w mut World, machine: &str) -> &'w mut MachineMem
 /// Remembers a rollout of `w` to r2, which began two hours ago.
 fn rollout_memory(world: &mut World) -> &mut RolloutMemory {
     let started_ms = T0 - 2 * HOUR_MS;
-    let rollout = RolloutMemory {
+    let rollout = literal!(RolloutMemory {
         revision: "r2".into(),
         started_ms,
         last_progress_ms: started_ms,
         ..RolloutMemory::default()
-    };
+    });
     world
         .memory
         .pools
@@ -185,10 +185,10 @@ fn pending_change_of_etcd_has_the_deadline_of_a_removal() {
             member_id: "e".into(),
             kind: MemberKind::Voter,
         };
-        world.observed.pending.push(PendingAction {
-            action: Action::new("c", "cp", "e", verb),
-            issued_ms: T0,
-        });
+        world
+            .observed
+            .pending
+            .push(PendingAction::new(Action::new("c", "cp", "e", verb), T0));
         world.policy.timings.remove.deadline_s = 7;
     });
     assert_eq!(decide(&world).next_wakeup_ms, Some(T0 + 7000));
@@ -199,10 +199,7 @@ fn exclusion_ends_at_its_time() {
     let excluded = |until_ms| {
         with(&worker_world(1, 1), |world| {
             workers(world).size = 2;
-            machine_mut(world, "f1").excluded = Some(Exclusion {
-                why: "noisy".into(),
-                until_ms,
-            });
+            machine_mut(world, "f1").excluded = Some(Exclusion::new("noisy", until_ms));
         })
     };
     assert_actions(&excluded(T0 + 1), &[]);

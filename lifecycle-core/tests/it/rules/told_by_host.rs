@@ -142,10 +142,8 @@ fn machine_exclusion_is_remembered() {
     let mut w = worker_world(2, 1);
     w.desired.clusters[0].workers[0].size = 3;
     let until_ms = T0 + 5 * HOUR_MS;
-    machine_mut(&mut w, "f1").excluded = Some(Exclusion {
-        why: "an operator has removed it".into(),
-        until_ms,
-    });
+    machine_mut(&mut w, "f1").excluded =
+        Some(Exclusion::new("an operator has removed it", until_ms));
     let mut d = decide(&w);
     for _ in 0..5 {
         assert_eq!(action_ids(&d), [""; 0]);

@@ -89,10 +89,7 @@ fn shortage_counts_each_unusable_machine_once() {
     );
 
     let why = "an operator has removed it".to_owned();
-    machine_mut(&mut world, "f1").excluded = Some(Exclusion {
-        why,
-        until_ms: T0 + 1,
-    });
+    machine_mut(&mut world, "f1").excluded = Some(Exclusion::new(why, T0 + 1));
     let report = check_capacity(&world.desired.clusters[0], &world);
     assert_eq!(report.pools[0].excluded[&Constraint::Excluded], 1);
 }

@@ -23,11 +23,11 @@ fn mark_unhealthy(w: &mut World, id: &str) {
     mark_not_ready(w, "c", id, 3000);
     w.memory.nodes.insert(
         format!("c/{id}"),
-        NodeMemory {
+        literal!(NodeMemory {
             suspect_since_ms: Some(T0 - 3_000_000),
             power_cycle_ms: Some(T0 - 1_200_000),
             ..NodeMemory::default()
-        },
+        }),
     );
 }
 
@@ -460,10 +460,10 @@ fn operator_drain_of_a_failed_node_is_untouched() {
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/drain"]);
     let n = node_mut(&mut w, "c", "cp-1");
     n.cordoned = true;
-    n.drain = lifecycle_core::Drain {
+    n.drain = literal!(lifecycle_core::Drain {
         by: lifecycle_core::DrainBy::Operator,
         ..Default::default()
-    };
+    });
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -530,7 +530,7 @@ fn quorum_loss_allows_power_cycles_during_mass_failure() {
 
 /// A suspended rollout to r2 whose back-off has expired.
 fn suspended_rollout() -> lifecycle_core::RolloutMemory {
-    lifecycle_core::RolloutMemory {
+    literal!(lifecycle_core::RolloutMemory {
         revision: "r2".into(),
         failures: 2,
         failed_ms: Some(T0 - 20_000_000),
@@ -538,7 +538,7 @@ fn suspended_rollout() -> lifecycle_core::RolloutMemory {
         started_ms: T0 - 30_000_000,
         last_progress_ms: T0 - 20_000_000,
         ..Default::default()
-    }
+    })
 }
 
 #[test]

@@ -19,11 +19,11 @@ fn mark_unhealthy(w: &mut World, id: &str) {
 }
 
 fn exhaust_repair_steps(w: &mut World, id: &str) {
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
@@ -86,10 +86,7 @@ fn failed_creation_leaves_etcd_before_other_changes() {
     add_discarded_node(&mut w, "cp-4", "f1", false);
     let remove = first_decision(&w).actions.remove(0);
     assert_eq!(remove.id, "c/cp/cp-4/remove_etcd_member");
-    w.observed.pending.push(PendingAction {
-        action: remove,
-        issued_ms: T0,
-    });
+    w.observed.pending.push(PendingAction::new(remove, T0));
     assert_eq!(first_action_ids(&w), [""; 0]);
     // No voter is removed while a learner joins.
     let mut w = cluster_world(3, 0, 2);
@@ -225,10 +222,9 @@ fn unhealthy_node_with_a_pending_action_gets_no_new_action() {
     let verb = Verb::AttachEndpoint {
         node: "cp-1".into(),
     };
-    w.observed.pending.push(PendingAction {
-        action: Action::new("c", "cp", "cp-1", verb),
-        issued_ms: T0,
-    });
+    w.observed
+        .pending
+        .push(PendingAction::new(Action::new("c", "cp", "cp-1", verb), T0));
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -353,10 +349,10 @@ fn control_plane_with_unreported_etcd_is_not_power_cycled() {
 fn successful_power_cycle_does_not_delay_the_next() {
     let mut w = cluster_world(5, 0, 0);
     mark_not_ready(&mut w, "c", "cp-1", 400);
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         power_cycle_ms: Some(T0 - 300_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert("c/cp-2".into(), memory);
     assert_eq!(first_action_ids(&w), ["c/cp/cp-1/power_cycle"]);
     mark_not_ready(&mut w, "c", "cp-2", 700);

@@ -253,10 +253,7 @@ fn pending_actions_are_counted() {
         .find(|a| a.id == "c/w/w-3/allocate")
         .unwrap()
         .clone();
-    w.observed.pending = vec![PendingAction {
-        action,
-        issued_ms: T0 - 1000,
-    }];
+    w.observed.pending = vec![PendingAction::new(action, T0 - 1000)];
     w.memory = d.memory;
     assert_eq!(first_action_ids(&w), [""; 0]);
     assert_eq!(first_decision(&w).status.clusters["c"].pools["w"].live, 3);
@@ -272,10 +269,7 @@ fn pending_actions_are_counted() {
         .find(|a| a.id == "c/w/w-1/release")
         .unwrap()
         .clone();
-    w.observed.pending = vec![PendingAction {
-        action,
-        issued_ms: T0 - 1000,
-    }];
+    w.observed.pending = vec![PendingAction::new(action, T0 - 1000)];
     assert_eq!(first_action_ids(&w), [""; 0]);
     let p = &first_decision(&w).status.clusters["c"].pools["w"];
     assert_eq!((p.live, p.held), (2, 3));
@@ -463,10 +457,10 @@ fn node_with_a_pending_action_gets_no_new_action() {
         set_drain_state(&mut w, "c", id, DrainState::Done);
         assert_eq!(first_action_ids(&w).len(), 1, "{:?}", first_action_ids(&w));
         let verb = Verb::CancelDrain { node: id.into() };
-        w.observed.pending = vec![PendingAction {
-            action: Action::new("c", pool_id, id, verb),
-            issued_ms: T0 - 1000,
-        }];
+        w.observed.pending = vec![PendingAction::new(
+            Action::new("c", pool_id, id, verb),
+            T0 - 1000,
+        )];
         assert_eq!(first_action_ids(&w), [""; 0]);
     }
     // A removal that has started is not cancelled when its reason disappears.
@@ -474,10 +468,10 @@ fn node_with_a_pending_action_gets_no_new_action() {
     set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(first_action_ids(&w), ["c/w/w-1/cancel_drain"]);
     let verb = Verb::DetachEndpoint { node: "w-1".into() };
-    w.observed.pending = vec![PendingAction {
-        action: Action::new("c", "w", "w-1", verb),
-        issued_ms: T0 - 1000,
-    }];
+    w.observed.pending = vec![PendingAction::new(
+        Action::new("c", "w", "w-1", verb),
+        T0 - 1000,
+    )];
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 

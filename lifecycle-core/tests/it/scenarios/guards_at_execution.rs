@@ -55,11 +55,11 @@ fn machine_status(w: &World, machine: &str) -> MachineStatus {
 
 fn mark_unhealthy(w: &mut World, id: &str) {
     mark_not_ready(w, "c", id, 3000);
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 

@@ -23,11 +23,13 @@ fn worker_world(n: u32, free: u32) -> World {
 
 fn rollout_memory_mut(w: &mut World) -> &mut RolloutMemory {
     let memory = w.memory.pools.entry("c/w".into()).or_default();
-    memory.rollout.get_or_insert_with(|| RolloutMemory {
-        revision: "r2".into(),
-        started_ms: T0 - 30 * HOUR_MS,
-        last_progress_ms: T0 - 1000,
-        ..RolloutMemory::default()
+    memory.rollout.get_or_insert_with(|| {
+        literal!(RolloutMemory {
+            revision: "r2".into(),
+            started_ms: T0 - 30 * HOUR_MS,
+            last_progress_ms: T0 - 1000,
+            ..RolloutMemory::default()
+        })
     })
 }
 
@@ -46,11 +48,11 @@ fn set_revision_and_join_time(w: &mut World, id: &str, revision: &str, joined_ag
 
 fn mark_unhealthy(w: &mut World, id: &str) {
     mark_not_ready(w, "c", id, 3000);
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
@@ -102,10 +104,10 @@ fn only_the_last_eight_failures_are_kept() {
 fn repair_step_expires_after_an_hour() {
     for (ago_ms, known) in [(HOUR_MS - 1, true), (HOUR_MS, false)] {
         let mut w = worker_world(2, 0);
-        let memory = NodeMemory {
+        let memory = literal!(NodeMemory {
             power_on_ms: Some(T0 - ago_ms),
             ..NodeMemory::default()
-        };
+        });
         w.memory.nodes.insert("c/w-1".into(), memory);
         assert_eq!(first_decision(&w).memory.nodes.contains_key("c/w-1"), known);
     }
@@ -288,11 +290,11 @@ fn resume_applies_only_after_the_failure_started() {
             mark_not_ready(&mut w, "c", &format!("w-{k}"), 70);
         }
         let memory = w.memory.clusters.entry("c".into()).or_default();
-        memory.mass_failure = Some(MassFailure {
+        memory.mass_failure = Some(literal!(MassFailure {
             since_ms: T0 - 60_000,
             clear: 0,
             as_of_ms: T0 - 60_000,
-        });
+        }));
         w.desired.clusters[0].resumed_ms = Some(resumed_ms);
         let has = first_decision(&w).status.clusters["c"].has(ConditionCode::MassFailure);
         assert_eq!(has, stopped, "{resumed_ms}");
@@ -371,10 +373,10 @@ fn orphaned_allocation_held_by_an_operator_is_skipped() {
         system_id: "f1".into(),
         erase: lifecycle_core::Erase::None,
     };
-    w.observed.pending.push(PendingAction {
-        action: Action::new("c", "w", "w-9", verb),
-        issued_ms: T0 - 1000,
-    });
+    w.observed.pending.push(PendingAction::new(
+        Action::new("c", "w", "w-9", verb),
+        T0 - 1000,
+    ));
     assert_eq!(first_action_ids(&w), [""; 0]);
 }
 
@@ -429,10 +431,9 @@ fn forecast_counts_only_reusable_machines() {
             system_id: "d-w-1".into(),
             erase: lifecycle_core::Erase::None,
         };
-        w.observed.pending.push(PendingAction {
-            action: Action::new("d", "w", "w-1", verb),
-            issued_ms: T0,
-        });
+        w.observed
+            .pending
+            .push(PendingAction::new(Action::new("d", "w", "w-1", verb), T0));
     };
     let (verdict, returning, _) = short(&|w| leaving(w, false));
     assert_eq!((verdict, returning), (Verdict::Waiting, 1.into()));
@@ -443,10 +444,10 @@ fn forecast_counts_only_reusable_machines() {
 #[test]
 fn pending_drains_and_records_count_as_applied() {
     let under_way = |w: &mut World, pool: &str, node: &str, verb: Verb| {
-        w.observed.pending.push(PendingAction {
-            action: Action::new("c", pool, node, verb),
-            issued_ms: T0 - 1000,
-        });
+        w.observed.pending.push(PendingAction::new(
+            Action::new("c", pool, node, verb),
+            T0 - 1000,
+        ));
     };
     // A pending control-plane drain prevents a second drain.
     let mut w = cluster_world(3, 0, 0);
@@ -617,9 +618,11 @@ fn drain_cancelled_for_two_reasons_is_explained_once() {
 fn each_pool_estimates_release_with_its_own_erase_mode() {
     // MAAS has dropped the owner of a machine that it releases.
     let mut w = crate::common::world_with_spares(1);
-    let spec = |id: &str, erase| lifecycle_core::PoolSpec {
-        erase,
-        ..lifecycle_core::PoolSpec::worker(id, 1)
+    let spec = |id: &str, erase| {
+        literal!(lifecycle_core::PoolSpec {
+            erase,
+            ..lifecycle_core::PoolSpec::worker(id, 1)
+        })
     };
     let c = lifecycle_core::ClusterSpec::new("c")
         .worker(spec("a", lifecycle_core::Erase::None))

@@ -107,14 +107,14 @@ fn node_that_becomes_ready_late_is_not_discarded() {
 
 /// A rollout to this revision that has made no progress for more than five hours.
 fn stalled_rollout(revision: &str) -> RolloutMemory {
-    RolloutMemory {
+    literal!(RolloutMemory {
         revision: revision.into(),
         failures: 1,
         failed_ms: Some(T0 - 20_000_000),
         started_ms: T0 - 30_000_000,
         last_progress_ms: T0 - 20_000_000,
         ..Default::default()
-    }
+    })
 }
 
 #[test]

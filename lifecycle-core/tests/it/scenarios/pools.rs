@@ -19,11 +19,11 @@ fn worker_world(n: u32, free: u32) -> World {
 
 fn mark_unhealthy(w: &mut World, id: &str) {
     mark_not_ready(w, "c", id, 3000);
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert(format!("c/{id}"), memory);
 }
 
@@ -33,7 +33,7 @@ fn set_node_revision(w: &mut World, id: &str, revision: &str) {
 
 /// A rollout to r2 that was suspended a minute ago.
 fn suspended_rollout() -> RolloutMemory {
-    RolloutMemory {
+    literal!(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
         last_progress_ms: T0 - 1_000_000,
@@ -41,7 +41,7 @@ fn suspended_rollout() -> RolloutMemory {
         failed_ms: Some(T0 - 60_000),
         frozen_ms: Some(T0 - 60_000),
         ..RolloutMemory::default()
-    }
+    })
 }
 
 /// Returns three outdated workers that update two at a time, have no spare, and may fall back to Contract First.
@@ -72,10 +72,10 @@ fn pool_falls_back_only_while_idle() {
         if released {
             let d = first_decision(&w);
             let release = d.actions.iter().find(|a| a.id == "c/w/w-4/release");
-            w.observed.pending.push(lifecycle_core::PendingAction {
-                action: release.unwrap().clone(),
-                issued_ms: T0,
-            });
+            w.observed.pending.push(lifecycle_core::PendingAction::new(
+                release.unwrap().clone(),
+                T0,
+            ));
         }
         first_action_ids(&w)
     };
@@ -306,13 +306,9 @@ fn replacement_needs_a_free_address() {
         w.observed
             .machines
             .push(Machine::ready("big", "z1", 32, 65_536, 500));
-        w.observed.subnets.push(Subnet {
-            id: "s".into(),
-            cidr: "10.0.0.0/24".parse().unwrap(),
-            free_ips,
-            gateway: None,
-            reserved: Vec::new(),
-        });
+        w.observed
+            .subnets
+            .push(Subnet::new("s", "10.0.0.0/24".parse().unwrap(), free_ips));
         first_action_ids(&w)
     };
     assert_eq!(drained(1), ["c/w/w-1/drain"]);

@@ -19,21 +19,21 @@ fn deleting_world(since_ms: i64) -> World {
     w.desired.clusters[0].delete_requested_ms = Some(T0 - since_ms);
     w.memory.clusters.insert(
         "c".into(),
-        ClusterMemory {
+        literal!(ClusterMemory {
             terminating_since_ms: Some(T0 - since_ms),
             ..ClusterMemory::default()
-        },
+        }),
     );
     w
 }
 
 fn request_force_delete(w: &mut World, after_ms: i64) {
     let started = w.memory.clusters["c"].terminating_since_ms.unwrap();
-    w.desired.clusters[0].force_delete = Some(ForceDelete {
-        requested_ms: started + after_ms,
-        actor_role: Role::TenantAdmin,
-        reason: String::new(),
-    });
+    w.desired.clusters[0].force_delete = Some(ForceDelete::new(
+        started + after_ms,
+        Role::TenantAdmin,
+        String::new(),
+    ));
 }
 
 #[test]
@@ -295,10 +295,10 @@ fn machine_with_a_new_owner_is_skipped() {
 #[test]
 fn deletion_waits_for_pending_actions() {
     let pending = |w: &mut World, node: &str, verb: Verb| {
-        w.observed.pending = vec![lifecycle_core::PendingAction {
-            action: lifecycle_core::Action::new("c", "w", node, verb),
-            issued_ms: T0 - 1000,
-        }];
+        w.observed.pending = vec![lifecycle_core::PendingAction::new(
+            lifecycle_core::Action::new("c", "w", node, verb),
+            T0 - 1000,
+        )];
     };
     // The release is already issued and the node is gone. The machine is not released again under another name.
     let mut w = deleting_world(0);

@@ -212,25 +212,25 @@ fn force_delete_wait_is_exact_to_the_millisecond() {
 
 /// The address plan of one cluster with these pods, services and endpoint on one subnet of machines.
 fn network_plan(pods: &str, services: &str, vip: Option<&str>, subnet: &str) -> NetworkPlan {
-    let network = NetSpec {
+    let network = literal!(NetSpec {
         subnet: Some("s0".into()),
         pod_cidr: Some(pods.parse().unwrap()),
         service_cidr: Some(services.parse().unwrap()),
         vip: vip.map(|t| t.parse().unwrap()),
         ..NetSpec::default()
-    };
+    });
     let cluster = ClusterSpec::new("c")
         .control_plane(PoolSpec::control_plane("cp", 3))
         .network(network);
     let subnet = serde_json::json!({"id": "s0", "cidr": subnet, "free_ips": 100});
-    plan_network(&NetworkInput {
-        desired: Desired {
+    plan_network(&literal!(NetworkInput {
+        desired: literal!(Desired {
             clusters: vec![cluster],
             ..Desired::default()
-        },
+        }),
         subnets: vec![serde_json::from_value::<Subnet>(subnet).unwrap()],
         policy: Policy::default(),
-    })
+    }))
 }
 
 #[test]
@@ -332,11 +332,11 @@ fn premature_force_delete_does_not_block_the_next() {
     let mut w = cluster_world(3, 0, 0);
     let c = &mut w.desired.clusters[0];
     c.delete_requested_ms = Some(T0 - 1_200_000);
-    c.force_delete = Some(lifecycle_core::ForceDelete {
-        requested_ms: T0 - 600_000,
-        actor_role: Role::TenantAdmin,
-        reason: String::new(),
-    });
+    c.force_delete = Some(lifecycle_core::ForceDelete::new(
+        T0 - 600_000,
+        Role::TenantAdmin,
+        String::new(),
+    ));
     let finishes = |w: &World| {
         let all = decide(w).actions;
         all.iter().any(|a| a.id.ends_with("finish_deleted"))

@@ -20,13 +20,9 @@ fn add_free_machines(w: &mut World, ids: &[&str], zone: &str, cpu: u32) {
 }
 
 fn add_subnet(w: &mut World, free_ips: u32) {
-    w.observed.subnets.push(Subnet {
-        id: "s".into(),
-        cidr: "10.0.0.0/24".parse().unwrap(),
-        free_ips,
-        gateway: None,
-        reserved: Vec::new(),
-    });
+    w.observed
+        .subnets
+        .push(Subnet::new("s", "10.0.0.0/24".parse().unwrap(), free_ips));
 }
 
 /// Returns a cluster spec that has only worker pools.
@@ -154,10 +150,10 @@ fn unfinished_deployments_count_toward_the_concurrent_deployment_limit() {
                     system_id: "f1".into(),
                     zone: "z1".into(),
                 };
-                w.observed.pending.push(PendingAction {
-                    action: Action::new("c", "w", "w-3", verb),
-                    issued_ms: T0 - 1000,
-                });
+                w.observed.pending.push(PendingAction::new(
+                    Action::new("c", "w", "w-3", verb),
+                    T0 - 1000,
+                ));
             }
         }
         w.policy.max_concurrent_deploys = 3;
@@ -293,7 +289,7 @@ fn add_surging_cluster(w: &mut World, nodes: u32) {
 }
 
 fn suspended_rollout() -> RolloutMemory {
-    RolloutMemory {
+    literal!(RolloutMemory {
         revision: "r2".into(),
         failures: 2,
         failed_ms: Some(T0 - 1000),
@@ -301,7 +297,7 @@ fn suspended_rollout() -> RolloutMemory {
         started_ms: T0 - 10_000,
         last_progress_ms: T0 - 10_000,
         ..RolloutMemory::default()
-    }
+    })
 }
 
 #[test]
@@ -352,10 +348,10 @@ fn busy_or_locked_node_is_not_reclaimed() {
             revision: "r2".into(),
             mode: lifecycle_core::DeployMode::JoinWorker,
         };
-        w.observed.pending.push(PendingAction {
-            action: Action::new("d", "w", "w-3", verb),
-            issued_ms: T0 - 1000,
-        });
+        w.observed.pending.push(PendingAction::new(
+            Action::new("d", "w", "w-3", verb),
+            T0 - 1000,
+        ));
     };
     assert_eq!(closed(&deploys), [""; 0]);
 }
@@ -370,10 +366,7 @@ fn each_missing_worker_gets_a_machine_of_its_own() {
     assert_eq!(first_action_ids(&w), ["d/w/w-3/release", "d/w/w-4/release"]);
     // With one release pending, only the other machine is reclaimed.
     for (action, expected) in both.into_iter().zip([&["d/w/w-4/release"][..], &[]]) {
-        w.observed.pending.push(PendingAction {
-            action,
-            issued_ms: T0,
-        });
+        w.observed.pending.push(PendingAction::new(action, T0));
         assert_eq!(first_action_ids(&w), expected);
     }
 }
@@ -405,10 +398,10 @@ fn refill_reclaims_the_growth_of_a_gated_pool() {
         let p = pool_mut(&mut w, "d", "w");
         (p.revision, p.size) = ("r1".into(), 5);
         w.desired.clusters[1].paused = true;
-        let memory = PoolMemory {
+        let memory = literal!(PoolMemory {
             reached: Some(reached),
             ..PoolMemory::default()
-        };
+        });
         w.memory.pools.insert("d/w".into(), memory);
         first_action_ids(&w)
     };

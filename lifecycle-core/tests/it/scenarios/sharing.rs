@@ -119,9 +119,11 @@ fn reached_size_separates_refill_from_growth() {
         add_running_cluster(&mut w, spec);
         pool_mut(&mut w, id, "w").size = 3;
     }
-    let reached = |n| PoolMemory {
-        reached: Some(n),
-        ..PoolMemory::default()
+    let reached = |n| {
+        literal!(PoolMemory {
+            reached: Some(n),
+            ..PoolMemory::default()
+        })
     };
     w.memory.pools.insert("a/w".into(), reached(2));
     w.memory.pools.insert("b/w".into(), reached(3));
@@ -428,11 +430,11 @@ fn palette_gateway_blocks_while_busy_or_unhealthy() {
     ] {
         let mut w = world_with_spares(1);
         request_cluster(&mut w, "n", 0);
-        let seen = lifecycle_core::PcgObs {
+        let seen = literal!(lifecycle_core::PcgObs {
             state: Some(state.into()),
             healthy,
             ..Default::default()
-        };
+        });
         w.observed.pcgs.insert("g".into(), seen);
         assert_eq!(
             first_decision(&w).actions.len(),
@@ -466,7 +468,7 @@ fn reclaim_and_the_pool_do_not_undo_each_other() {
     assert_eq!(run_to_completion(w, &[]).tokens, "");
     // In a suspended pool, the new node is removed and the old nodes stay (I-A4).
     let mut w = world_with_spare_used_by_surge();
-    let rollout = lifecycle_core::RolloutMemory {
+    let rollout = literal!(lifecycle_core::RolloutMemory {
         revision: "r2".into(),
         failures: 2,
         failed_ms: Some(T0 - 1000),
@@ -474,7 +476,7 @@ fn reclaim_and_the_pool_do_not_undo_each_other() {
         started_ms: T0 - 10_000,
         last_progress_ms: T0 - 10_000,
         ..Default::default()
-    };
+    });
     let mem = w.memory.pools.entry("d/w".into()).or_default();
     mem.rollout = Some(rollout);
     let s = run_to_completion(w, &[]);
@@ -523,10 +525,10 @@ fn add_growing_cluster(w: &mut World, id: &str, from: u32, reached: u32, to: u32
     let spec = ClusterSpec::new(id).requested_ms(T0 - 10);
     add_running_cluster(w, spec.worker(PoolSpec::worker("w", from)));
     pool_mut(w, id, "w").size = to;
-    let memory = PoolMemory {
+    let memory = literal!(PoolMemory {
         reached: Some(reached),
         ..PoolMemory::default()
-    };
+    });
     w.memory.pools.insert(format!("{id}/w"), memory);
 }
 
@@ -646,7 +648,7 @@ fn suspended_gateway_is_running_during_a_repair() {
     view.members.retain(|m| m.name != "cp-1");
     assert_eq!(first_decision(&w).status.pcgs["g"].state, State::Upgrading);
     w.memory.pools.entry("g/cp".into()).or_default().rollout =
-        Some(lifecycle_core::RolloutMemory {
+        Some(literal!(lifecycle_core::RolloutMemory {
             revision: "r2".into(),
             failures: 2,
             failed_ms: Some(T0 - 1000),
@@ -654,7 +656,7 @@ fn suspended_gateway_is_running_during_a_repair() {
             started_ms: T0 - 10_000,
             last_progress_ms: T0 - 10_000,
             ..Default::default()
-        });
+        }));
     let g = &first_decision(&w).status.pcgs["g"];
     assert_eq!(g.state, State::Running);
     assert!(g.has(ConditionCode::Degraded));

@@ -57,10 +57,10 @@ fn cluster_counts_as_started_once_it_has_a_machine_or_etcd() {
     let begun = |change: &dyn Fn(&mut World)| {
         let mut w = world_with_spares(1);
         w.observed.machines[0].cpu = 1;
-        let cp = PoolSpec {
+        let cp = literal!(PoolSpec {
             min_cpu: 8,
             ..PoolSpec::control_plane("cp", 1)
-        };
+        });
         let spec = ClusterSpec::new("c").control_plane(cp);
         w.desired.clusters.push(spec);
         change(&mut w);
@@ -82,10 +82,10 @@ fn unhealthy_node_degrades_its_cluster() {
     let mut w = worker_world(3, 0);
     mark_not_ready(&mut w, "c", "w-1", 10);
     assert!(is_degraded(&w), "suspect");
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         power_cycle_ms: Some(T0 - 10_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert("c/w-1".into(), memory);
     assert!(is_degraded(&w), "recovering");
 }
@@ -143,12 +143,12 @@ fn deleted_palette_gateway_serves_no_cluster() {
     .unwrap();
     w.desired.pcgs.push(gateway);
     let mut says = |word: Option<&str>| {
-        let seen = PcgObs {
+        let seen = literal!(PcgObs {
             state: word.map(Into::into),
             healthy: true,
             size: 1,
             version: None,
-        };
+        });
         w.observed.pcgs.insert("g".into(), seen);
         first_decision(&w).status.clusters["c"].has(ConditionCode::BlockedByPcg)
     };
@@ -284,11 +284,11 @@ fn drains_wake_the_engine_at_their_deadline() {
     set_drain_state(&mut w, "c", "w-1", DrainState::Running);
     assert_eq!(first_decision(&w).next_wakeup_ms, Some(T0 + 840_000));
     mark_not_ready(&mut w, "c", "w-1", 3000);
-    let memory = NodeMemory {
+    let memory = literal!(NodeMemory {
         suspect_since_ms: Some(T0 - 3_000_000),
         power_cycle_ms: Some(T0 - 1_200_000),
         ..NodeMemory::default()
-    };
+    });
     w.memory.nodes.insert("c/w-1".into(), memory);
     node_mut(&mut w, "c", "w-1").drain.started_ms = Some(T0 - 50_000);
     assert_eq!(
@@ -341,10 +341,10 @@ fn pending_action_has_the_deadline_of_its_step() {
     for (verb, s) in calls {
         for (ago_ms, stuck) in [(s * 1000 - 1, false), (s * 1000, true)] {
             let mut w = worker_world(2, 0);
-            w.observed.pending.push(PendingAction {
-                action: Action::new("c", "w", "w-1", verb.clone()),
-                issued_ms: T0 - ago_ms,
-            });
+            w.observed.pending.push(PendingAction::new(
+                Action::new("c", "w", "w-1", verb.clone()),
+                T0 - ago_ms,
+            ));
             let d = first_decision(&w);
             let told = d.status.clusters["c"].has(ConditionCode::PendingStuck);
             assert_eq!(told, stuck, "{} after {ago_ms} ms", verb.name());
@@ -360,12 +360,12 @@ fn start_of_a_second_update_is_recorded() {
         let mut w = worker_world(3, 1);
         start_rollout(&mut w, "w", EXPAND);
         let memory = w.memory.pools.entry("c/w".into()).or_default();
-        memory.rollout = Some(RolloutMemory {
+        memory.rollout = Some(literal!(RolloutMemory {
             revision: "r2".into(),
             started_ms,
             last_progress_ms: T0,
             ..RolloutMemory::default()
-        });
+        }));
         let seen = w.observed.clusters.get_mut("c").unwrap();
         seen.update_started_ms = Some(T0 - 1000);
         first_decision(&w)
@@ -568,12 +568,12 @@ fn palette_gateway_states_are_reported() {
         w.desired.pcgs[0].delete_requested_ms = asked.then_some(T0);
         w.observed.pcgs.clear();
         if let Some(word) = word {
-            let seen = PcgObs {
+            let seen = literal!(PcgObs {
                 state: Some(word.into()),
                 healthy: true,
                 size: 1,
                 version: None,
-            };
+            });
             w.observed.pcgs.insert("g".into(), seen);
         }
         first_decision(&w).status.pcgs["g"].state

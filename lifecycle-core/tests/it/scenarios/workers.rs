@@ -20,11 +20,11 @@ fn mark_unhealthy(w: &mut World, id: &str) {
     mark_not_ready(w, "c", id, 3000);
     w.memory.nodes.insert(
         format!("c/{id}"),
-        NodeMemory {
+        literal!(NodeMemory {
             suspect_since_ms: Some(T0 - 3_000_000),
             power_cycle_ms: Some(T0 - 1_200_000),
             ..NodeMemory::default()
-        },
+        }),
     );
 }
 
@@ -64,11 +64,11 @@ fn repair_steps_precede_replacement() {
         mark_not_ready(&mut w, "c", "w-1", s);
         machine_mut(&mut w, "c-w-1").power = power;
         let ago = |s: Option<i64>| s.map(|s| T0 - s * 1000);
-        let mem = NodeMemory {
+        let mem = literal!(NodeMemory {
             suspect_since_ms: Some(T0 - s * 1000),
             power_on_ms: ago(on),
             power_cycle_ms: ago(cycle),
-        };
+        });
         w.memory.nodes.insert("c/w-1".into(), mem);
         first_action_ids(&w)
             .first()
@@ -305,11 +305,11 @@ fn contract_first_needs_a_machine_for_the_replacement_now() {
             "quarantined",
             |w| {
                 for k in 1..=3 {
-                    let until = MachineMemory {
+                    let until = literal!(MachineMemory {
                         failures: vec![T0 - 1000],
                         quarantined_until_ms: Some(T0 + 1),
                         ..MachineMemory::default()
-                    };
+                    });
                     w.memory.machines.insert(format!("c-w-{k}"), until);
                 }
             },
@@ -342,10 +342,10 @@ fn surge_needs_a_spare_address() {
     let with = |strategy, free_ips| {
         let mut w = worker_world(3, 2);
         start_rollout(&mut w, "w", strategy);
-        w.desired.clusters[0].network = NetSpec {
+        w.desired.clusters[0].network = literal!(NetSpec {
             subnet: Some("s".into()),
             ..NetSpec::default()
-        };
+        });
         let s: Subnet = serde_json::from_value(
             serde_json::json!({"id": "s", "cidr": "10.0.0.0/24", "free_ips": free_ips}),
         )
@@ -390,10 +390,10 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         let failures = (0..before).map(|i| T0 - 80_000_000 + i * 1000).collect();
         w.memory.machines.insert(
             "f1".into(),
-            MachineMemory {
+            literal!(MachineMemory {
                 failures,
                 ..MachineMemory::default()
-            },
+            }),
         );
         let mem = first_decision(&w).memory.machines["f1"].clone();
         assert_eq!(
@@ -417,10 +417,10 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
         );
         w.memory.machines.insert(
             "f1".into(),
-            MachineMemory {
+            literal!(MachineMemory {
                 failures: vec![T0 - ms],
                 ..MachineMemory::default()
-            },
+            }),
         );
         let until = first_decision(&w).memory.machines["f1"].quarantined_until_ms;
         assert_eq!(until, Some(T0 + s * 1000), "{ms} ms ago");
@@ -429,11 +429,11 @@ fn quarantine_doubles_from_half_an_hour_to_a_day() {
     for (until, taken) in [(T0 + 1, false), (T0, true)] {
         let mut w = worker_world(2, 1);
         pool_mut(&mut w, "c", "w").size = 3;
-        let mem = MachineMemory {
+        let mem = literal!(MachineMemory {
             failures: vec![T0 - 1000],
             quarantined_until_ms: Some(until),
             ..MachineMemory::default()
-        };
+        });
         w.memory.machines.insert("f1".into(), mem);
         let expected: &[&str] = if taken { &["c/w/w-3/allocate"] } else { &[] };
         assert_eq!(first_action_ids(&w), expected);
@@ -457,10 +457,10 @@ fn third_machine_failure_is_reported_before_release() {
         let failures = (0..before).map(|i| T0 - 7_200_000 + i).collect();
         w.memory.machines.insert(
             "f1".into(),
-            MachineMemory {
+            literal!(MachineMemory {
                 failures,
                 ..MachineMemory::default()
-            },
+            }),
         );
         let suggests =
             |v: &Verb| matches!(v, Verb::Notify { code, .. } if code == "SuggestMarkBroken");
@@ -499,7 +499,7 @@ fn release_quarantines_unhealthy_but_not_outdated_machines() {
 fn suspended_world() -> World {
     let mut w = worker_world(5, 3);
     start_rollout(&mut w, "w", EXPAND);
-    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
         revision: "r2".into(),
         started_ms: T0 - 1_000_000,
         last_progress_ms: T0 - 1_000_000,
@@ -507,7 +507,7 @@ fn suspended_world() -> World {
         failed_ms: Some(T0 - 60_000),
         frozen_ms: Some(T0 - 60_000),
         ..RolloutMemory::default()
-    });
+    }));
     w
 }
 
@@ -550,7 +550,7 @@ fn only_consecutive_failures_suspend_a_rollout() {
     let failing = |failures, success: bool| {
         let mut w = worker_world(5, 2);
         start_rollout(&mut w, "w", EXPAND);
-        let rollout = RolloutMemory {
+        let rollout = literal!(RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - 3_000_000,
             last_progress_ms: T0 - 3_000_000,
@@ -562,7 +562,7 @@ fn only_consecutive_failures_suspend_a_rollout() {
             },
             failed_ms: (failures > 0).then_some(T0 - 1_500_000),
             ..RolloutMemory::default()
-        };
+        });
         w.memory.pools.entry("c/w".into()).or_default().rollout = Some(rollout);
         if success {
             let mut m = w.observed.machines[0].clone();
@@ -623,14 +623,14 @@ fn failing_revision_is_retried_without_suspension_during_provisioning() {
     let mut w = worker_world(3, 2);
     w.observed.clusters.get_mut("c").unwrap().provisioned_ms = None;
     pool_mut(&mut w, "c", "w").size = 4;
-    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+    w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
         revision: "r1".into(),
         failures: 2,
         failed_ms: Some(T0 - 1000),
         started_ms: T0 - 1_000_000,
         last_progress_ms: T0 - 1000,
         ..RolloutMemory::default()
-    });
+    }));
     for n in &mut w.observed.nodes {
         n.joined_ms = Some(T0 - 2_000_000);
     }
@@ -653,12 +653,12 @@ fn node_removal_counts_as_progress() {
         let mut w = worker_world(3, 2);
         start_rollout(&mut w, "w", CONTRACT);
         set_drain_state(&mut w, "c", "w-1", DrainState::Running);
-        w.memory.pools.entry("c/w".into()).or_default().rollout = Some(RolloutMemory {
+        w.memory.pools.entry("c/w".into()).or_default().rollout = Some(literal!(RolloutMemory {
             revision: "r2".into(),
             started_ms: T0 - 9_360_000,
             last_progress_ms: T0 - 9_360_000,
             ..RolloutMemory::default()
-        });
+        }));
         if gone {
             mark_not_ready(&mut w, "c", "w-2", 10);
             w.observed.machines.retain(|m| m.system_id != "c-w-2");
@@ -694,10 +694,10 @@ fn address_of_a_planned_node_counts_as_used() {
         w.observed.subnets = vec![serde_json::from_value::<Subnet>(s).unwrap()];
         let all = first_decision(&w).actions;
         let first = all.into_iter().find(|a| a.id == "c/w/w-3/allocate");
-        w.observed.pending = vec![lifecycle_core::PendingAction {
-            action: first.unwrap(),
-            issued_ms: T0 - 1000,
-        }];
+        w.observed.pending = vec![lifecycle_core::PendingAction::new(
+            first.unwrap(),
+            T0 - 1000,
+        )];
         assert_eq!(first_action_ids(&w).len(), more, "{free_ips} addresses");
     }
 }
@@ -729,10 +729,10 @@ fn node_with_a_pending_action_is_skipped() {
         node: "w-1".into(),
         inplace_revision: "i".into(),
     };
-    w.observed.pending = vec![lifecycle_core::PendingAction {
-        action: lifecycle_core::Action::new("c", "w", "w-1", verb),
-        issued_ms: T0 - 1000,
-    }];
+    w.observed.pending = vec![lifecycle_core::PendingAction::new(
+        lifecycle_core::Action::new("c", "w", "w-1", verb),
+        T0 - 1000,
+    )];
     assert_eq!(first_action_ids(&w), ["c/w/w-2/drain"]);
 }
 

@@ -1,32 +1,27 @@
 //! Cluster creation, including the cloud account.
 
-use std::fmt;
 use std::ops::ControlFlow;
 
-use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Plan, PreviewOptions, Request, admit, duration_text, preview};
+use lifecycle_core::{Code, Plan, PreviewOptions, Request, admit, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
 use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::palette::context::Context;
-use crate::palette::counted;
 use crate::palette::execute::profiles::{confirm_records, published_copy};
 use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::Approval;
 use crate::palette::execute::sections::send_agent_upgrades;
 use crate::palette::observe::cluster::{find_cluster, find_gateway};
 use crate::palette::observe::inventory::{PaletteInventory, list_cloud_accounts};
-use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::plan::cloud_account::{find_mismatch, new_account_credentials};
 use crate::palette::plan::create_request::{cluster_create_options, validate_new_cluster};
 use crate::palette::plan::effects::{creation_effect, new_cluster_effect};
 use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::{ProfileComparison, all_value_changes};
-use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
 use crate::palette::plan::sections::namespaces::describe_new_namespace;
 use crate::palette::plan::sections::profile::addon_change;
 use crate::palette::plan::sections::role_bindings::describe_new_grants;
@@ -35,42 +30,15 @@ use crate::palette::store::cluster::is_palette_not_found_error;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
-use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, is_transient, retry};
+use crate::reconcile::{Awaited, Reporter, Wait, is_transient, retry};
 use crate::{
-    Change, ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem,
-    Resource, ResourceKind, Status,
+    Change, ClusterPreview, DocumentRef, EventKind, Preflight, Problem, Resource, ResourceKind,
+    Status,
 };
 
 /// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the
 /// account.
 pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
-
-/// The result of creating a cluster.
-#[data(exhaustive)]
-pub struct CreatedCluster {
-    /// The cluster name.
-    pub name: String,
-    /// The cluster's UID in Palette.
-    pub uid: String,
-    /// Seconds until the cluster was running and healthy, on the driver's clock.
-    pub duration_s: u32,
-    /// The last observed status of the cluster.
-    pub look: Status,
-    /// The resources that the operation created.
-    pub created: Created,
-}
-
-impl fmt::Display for CreatedCluster {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let time = duration_text(self.duration_s);
-        let nodes = counted(self.look.nodes.len(), "node");
-        write_escaped!(
-            f,
-            "{} is running and healthy after {time}: {nodes}",
-            self.name
-        )
-    }
-}
 
 pub(crate) struct CreationPlan {
     pub(crate) preflight: Preflight,
@@ -98,7 +66,6 @@ impl CreationPlan {
         self,
         context: &Context,
         document: &ClusterDocument,
-        on_blockers: OnBlockers,
     ) -> Result<(Proposal, Plan, PaletteInventory), Error> {
         let (rejection, plan, palette) = self.planned?;
         let mut proposal = Proposal::new(new_cluster_effect(context, document, &palette));
@@ -110,7 +77,6 @@ impl CreationPlan {
             Some(error) if error.code() != Code::Capacity.as_str() => proposal.reject(error),
             _ if proposal.has_blockers() => {}
             Some(shortage) => proposal.reject_unless_waived(shortage),
-            None if on_blockers == OnBlockers::Submit => {}
             None => {
                 if let Some(error) = blocked_plan_error(&plan_blocking_problems(&plan)) {
                     proposal.reject_unless_waived(error);
@@ -128,7 +94,7 @@ impl CreationPlan {
         let problems = self.preflight.problems();
         let warnings = problems.filter(|problem| !problem.is_error()).cloned();
         let warnings = warnings.collect();
-        let (proposal, mut plan, palette) = self.propose(context, document, OnBlockers::Fail)?;
+        let (proposal, mut plan, palette) = self.propose(context, document)?;
         plan.pack_values = palette.profiles.as_ref().map(all_value_changes).ok();
 
         let profiles = palette
@@ -173,55 +139,6 @@ fn access_change(document: &ClusterDocument) -> Option<Change> {
     })
 }
 
-pub(crate) fn start_cluster_creation(
-    context: &Context,
-    source: DocumentRef<'_>,
-) -> Operation<CreatedCluster> {
-    let context = context.for_operation();
-    let (document, positions) = source.into_owned();
-    let supervisor =
-        Supervisor::new("create", &document.name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
-        reject_other_back_end((&document, &positions).into())?;
-        let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        let (uid, permit) = submit_new_cluster(
-            &context,
-            (&document, &positions).into(),
-            OnBlockers::Submit,
-            &report,
-        )
-        .await?;
-        let (status, _) =
-            wait_for_creation(&context, &document, &uid, false, permit, &report).await?;
-        Ok(CreatedCluster {
-            name: document.name,
-            uid,
-            duration_s: report.duration_s(),
-            look: status,
-            created: report.created(),
-        })
-    })
-}
-
-pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Operation<String> {
-    let context = context.clone();
-    let (document, positions) = source.into_owned();
-    let supervisor =
-        Supervisor::new("submit", &document.name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
-        reject_other_back_end((&document, &positions).into())?;
-        let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        submit_new_cluster(
-            &context,
-            (&document, &positions).into(),
-            OnBlockers::Submit,
-            &report,
-        )
-        .await
-        .map(|(uid, _)| uid)
-    })
-}
-
 /// Runs the preflight checks and the engine. Previews and creation share the result.
 pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) -> CreationPlan {
     let document = source.document;
@@ -261,21 +178,11 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     }
 }
 
-/// What a creation does about a blocker that Palette can wait for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum OnBlockers {
-    Fail,
-    /// Start anyway, even with too few machines.
-    Wait,
-    /// Check the number of machines, but not the engine's plan, as `create` and `submit` do.
-    Submit,
-}
-
 /// Returns the UID of the new cluster, and the permit of the operation.
 pub(crate) async fn submit_new_cluster(
     context: &Context,
     source: DocumentRef<'_>,
-    on_blockers: OnBlockers,
+    ignores_blockers: bool,
     report: &Reporter,
 ) -> Result<(String, Permit), Error> {
     report.report_step(format!(
@@ -305,9 +212,9 @@ pub(crate) async fn submit_new_cluster(
         // The preflight check explains better why a server cannot be read.
         creation.preflight.clone().into_result()?;
     }
-    let (proposal, plan, mut palette) = creation.propose(context, document, on_blockers)?;
+    let (proposal, plan, mut palette) = creation.propose(context, document)?;
     let consent = Consent {
-        ignores_blockers: on_blockers == OnBlockers::Wait,
+        ignores_blockers,
         ..Consent::NONE
     };
     let permit = context.admit(proposal, consent, report)?;
@@ -516,7 +423,7 @@ async fn send_create_cluster(
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
-        report.resuming_call()
+        Suggestion::Apply
     ));
 
     wait_until_readable(context, &uid).await;

@@ -14,7 +14,6 @@ use crate::palette::counted;
 use crate::palette::observe::inventory::{
     PaletteInventory, fetch_maas_inventory, format_palette_user, unknown_backup_location,
 };
-use crate::palette::observe::project::try_scope_to_cluster_project;
 use crate::palette::observe::settings::observe_profiles;
 use crate::palette::optional_routes::not_reported;
 use crate::palette::plan::cloud_account::check_cloud_account;
@@ -39,12 +38,6 @@ use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, resources,
 };
 use crate::problem::{Problem, did_you_mean_hint};
-
-pub(crate) async fn preflight_cluster(context: &Context, source: DocumentRef<'_>) -> Preflight {
-    let scoped = try_scope_to_cluster_project(context, source.name()).await;
-    let (maas, palette) = fetch_maas_and_palette_inventories(&scoped, source.document).await;
-    run_preflight_checks(&scoped, source, &maas, &palette).await
-}
 
 pub(crate) async fn fetch_maas_and_palette_inventories(
     context: &Context,

@@ -1,13 +1,12 @@
 //! Conversion of a cluster's profiles to the fields of a document.
 
 use lifecycle_core::spec::{
-    AddonProfile, ClusterDocument, ClusterProfile as ProfileReference, SecretVariable,
+    AddonProfile, ClusterDocument, ClusterProfile as ProfileReference, PackOverride, SecretVariable,
 };
 use palette_client::{Client, MASK, has_masked_value};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::document::pack_files::as_inline_values;
-use crate::palette::store::packs::build_pack_override;
 use crate::palette::store::profile_values::derive_edits;
 use crate::palette::store::profiles::AttachedProfile;
 
@@ -50,9 +49,6 @@ pub(crate) fn export_profiles(
                 version: exported.version,
                 scope: exported.scope,
                 packs: exported.packs,
-                patches: exported.patches,
-                appends: exported.appends,
-                presets: exported.presets,
                 variables: plain.chain(secrets).collect(),
             });
         }
@@ -88,19 +84,14 @@ fn export_profile(
                 }
                 _ => None,
             };
-            let values = match edits {
-                None | Some([None, None]) => as_inline_values(pack.values.clone()),
-                Some([patch, append]) => {
-                    exported
-                        .patches
-                        .extend(patch.map(|patch| (pack.name.clone(), patch)));
-                    exported
-                        .appends
-                        .extend(append.map(|additions| (pack.name.clone(), additions)));
-                    String::new()
+            let mut own = PackOverride::new(&pack.name);
+            match edits {
+                None | Some([None, None]) => {
+                    own.values = Some(as_inline_values(pack.values.clone()));
                 }
-            };
-            exported.packs.push(build_pack_override(pack, values));
+                Some([patch, append]) => (own.patch, own.append) = (patch, append),
+            }
+            exported.packs.push(own);
 
             if has_masked_value(&pack.values) {
                 warnings.push(format!(

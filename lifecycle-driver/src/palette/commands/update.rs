@@ -1,113 +1,42 @@
-//! The `update` and `apply` operations.
+//! The `apply` operation for a cluster.
 
-use std::fmt;
-
-use call_definitions::data;
-use futures_util::future::BoxFuture;
+use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, MachineStatus, Plan, duration_text};
 use palette_client::{ApplyAction, ProfileOptions, ProfilesOptions};
-use sdk_transport::text::OneLine;
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, ErrorKind};
 
-use super::create::{OnBlockers, submit_new_cluster, wait_for_creation};
+use super::create::{submit_new_cluster, wait_for_creation};
 use crate::deletion::cluster_deleting_error;
 use crate::gate::verdict::judge;
 use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
 use crate::palette::execute::pool_removal::finish_pool_removal;
 use crate::palette::execute::reconciler::UpdateReconciler;
-use crate::palette::execute::repave::{
-    Approval, UpdateOptions, clear_approval, report_and_save_approval,
-};
+use crate::palette::execute::repave::{Approval, clear_approval, report_and_save_approval};
 use crate::palette::execute::rollout_record::finish_rollout;
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
-use crate::palette::observe::project::{find_cluster_and_project, find_cluster_or_fail};
+use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::requests::profile_options;
-use crate::palette::plan::proposal::{
-    ProposedUpdate, locate_protections, palette_requires_approval,
-};
+use crate::palette::plan::proposal::ProposedUpdate;
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
-use crate::palette::plan::update::{UpdatePreview, build_bound_plan, build_update_plan};
+use crate::palette::plan::update::{PlannedChanges, build_bound_plan};
 use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile};
-use crate::plan::approval::ApprovalPolicy;
 use crate::plan::binding::concurrent_change_warning;
-use crate::plan::text::{append_lines, append_reports};
-use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, Supervisor, retry};
-use crate::remaining::text::unfinished_upgrade_warnings;
-use crate::{
-    AppliedCluster, Change, Comparison, DocumentRef, EventKind, Operation, Problem, Status,
-};
-
-pub(crate) fn preview_cluster_update<'a>(
-    context: &'a Context,
-    source: DocumentRef<'a>,
-) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
-    Box::pin(async move {
-        reject_other_back_end(source)?;
-        let (scoped, found) = find_cluster_or_fail(context, &source.document.name).await?;
-        let plan = build_update_plan(&scoped, source, &found.uid).await?;
-        let needs_approval = palette_requires_approval(&scoped, &plan.diff).await?;
-        let mut preview = plan.outcome?;
-        plan.shortage.map_or(Ok(()), Err)?;
-        let rollout = Rollout::of_update(&plan.diff, source.document);
-        let shortages = Box::pin(add_remaining_work(&scoped, rollout, &mut preview.plan)).await;
-        preview
-            .warnings
-            .extend(unfinished_upgrade_warnings(&plan.diff.earlier_work()));
-        preview.warnings.extend(shortages);
-
-        let protections = locate_protections(&plan.diff, source);
-        let problems = protections.check(&plan.diff.effect, true);
-        if problems.iter().any(Problem::is_error) {
-            return Err(problems_to_error(&problems));
-        }
-        preview.warnings.extend(problems);
-        preview
-            .warnings
-            .extend(protections.unchecked_warning(&plan.diff.effect));
-        Ok(UpdatePreview {
-            needs_approval,
-            ..preview
-        })
-    })
-}
-
-pub(crate) fn start_update(
-    context: &Context,
-    source: DocumentRef<'_>,
-    options: UpdateOptions,
-) -> Operation<UpdatedCluster> {
-    let context = context.for_operation();
-    let (document, positions) = source.into_owned();
-    let context = context.ignoring_validation(options.despite_blockers);
-    let supervisor =
-        Supervisor::new("update", &document.name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
-        let source = (&document, &positions).into();
-        reject_other_back_end(source)?;
-        report.report_step(format!(
-            "{} (cluster): reading current state",
-            document.name
-        ));
-        let (context, found) = find_cluster_or_fail(&context, &document.name).await?;
-        update_cluster(&context, source, &found.uid, &options, &report).await
-    })
-}
+use crate::{AppliedCluster, DocumentRef, EventKind, Figure, Operation, Problem, Status};
 
 /// An update that the gate has let start.
 struct AdmittedUpdate {
     diff: ClusterDiff,
     /// An error if Palette is still creating the cluster.
-    outcome: Result<UpdatePreview, Error>,
+    outcome: Result<PlannedChanges, Error>,
     permit: Permit,
 }
 
@@ -117,7 +46,7 @@ async fn admit_update(
     context: &Context,
     source: DocumentRef<'_>,
     uid: &str,
-    options: &UpdateOptions,
+    consent: Consent,
     binding: Option<&UpdateBinding>,
 ) -> Result<AdmittedUpdate, Error> {
     let plan = build_bound_plan(context, source, uid, binding).await?;
@@ -125,7 +54,6 @@ async fn admit_update(
         binding.check(&plan.diff)?;
     }
     let mut proposed = ProposedUpdate::new(plan, source);
-    let consent = Consent::from(options);
 
     let mut key_warning = None;
     // Requests whose result could not change the verdict are skipped.
@@ -133,8 +61,7 @@ async fn admit_update(
         if proposed.diff.changes.needs_maas() && !consent.ignores_blockers {
             key_warning = proposed.check_key(context, source).await;
         }
-        let is_approved = with_plan_approval(context, options).approve_repave;
-        if !is_approved && consent.unapproved != ApprovalPolicy::Proceed {
+        if !with_plan_approval(context, consent).approves_repave {
             proposed.check_repave(context).await?;
         }
     }
@@ -157,24 +84,13 @@ async fn admit_update(
     })
 }
 
-async fn update_cluster(
-    context: &Context,
-    source: DocumentRef<'_>,
-    uid: &str,
-    options: &UpdateOptions,
-    report: &Reporter,
-) -> Result<UpdatedCluster, Error> {
-    let admitted = admit_update(context, source, uid, options, None).await?;
-    run_update(context, source, admitted, options, report).await
-}
-
 async fn run_update(
     context: &Context,
     source: DocumentRef<'_>,
     admitted: AdmittedUpdate,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
-) -> Result<UpdatedCluster, Error> {
+) -> Result<AppliedCluster, Error> {
     let AdmittedUpdate {
         diff,
         outcome,
@@ -185,29 +101,21 @@ async fn run_update(
     let shortages = Box::pin(add_remaining_work(context, rollout, &mut preview.plan)).await;
     let name = source.name();
     let uid = &diff.uid().to_owned();
-    let approval = Approval::new(&diff, &with_plan_approval(context, options));
+    let approval = Approval::new(&diff, with_plan_approval(context, consent));
 
     for problem in preview.warnings.iter().cloned().chain(shortages) {
         report.warn(problem);
     }
 
-    let done = |status: Status, comparison, later_warnings: Vec<Problem>| UpdatedCluster {
-        name: name.to_owned(),
-        uid: uid.to_owned(),
+    let done = |status: Status, later_warnings: Vec<Problem>| AppliedCluster {
+        is_new: false,
         changes: preview.changes.clone(),
-        warnings: preview
-            .warnings
-            .iter()
-            .cloned()
-            .chain(later_warnings)
-            .collect(),
-        plan: preview.plan.clone(),
-        comparison,
-        look: status,
+        warnings: [preview.warnings.clone(), later_warnings].concat(),
+        ..build_apply_result(name, uid.to_owned(), status)
     };
 
     let nothing_differs = preview.changes.is_empty();
-    let has_approval = diff.stored.approved.is_some() || approval.is_stored_in_annotation();
+    let has_approval = diff.stored.approved.is_some() || approval.covers_nodes();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval, permit);
     let is_up_to_date = nothing_differs
         && reconciler.is_complete(&diff.status)
@@ -218,7 +126,7 @@ async fn run_update(
         }
         let mut warnings = end_records(&reconciler.watch, &diff, has_approval, report).await;
         warnings.extend(concurrent_change_warning(name, &diff.changes.left));
-        return Ok(done(diff.status, Comparison::default(), warnings));
+        return Ok(done(diff.status, warnings));
     }
 
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
@@ -229,25 +137,18 @@ async fn run_update(
     warnings.extend(reconciler.concurrent_change);
     reconciler.watch.fail_if_packs_failed()?;
 
-    let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
-    if nothing_differs {
-        // The run waited for an earlier operation, which this plan does not describe.
-        comparison.differences.clear();
-    }
-    if context.maas.lacks_machines_of(&reconciler.watch.last) {
+    // Without changes, the run has waited for an earlier operation, which this plan does not describe.
+    if !nothing_differs {
         // Only MAAS shows how many machines were allocated.
-        comparison.observed.peak_machines.clear();
-        comparison
-            .differences
-            .retain(|difference| difference.figure != crate::Figure::PeakMachines);
-    }
-    for difference in &comparison.differences {
-        report.emit(EventKind::Difference {
-            difference: difference.clone(),
-        });
+        let knows_machines = !context.maas.lacks_machines_of(&reconciler.watch.last);
+        for difference in reconciler.recorder.compare_with_plan(&preview.plan) {
+            if knows_machines || difference.figure != Figure::PeakMachines {
+                report.emit(EventKind::Difference { difference });
+            }
+        }
     }
 
-    Ok(done(reconciler.watch.last, comparison, warnings))
+    Ok(done(reconciler.watch.last, warnings))
 }
 
 /// Removes what a finished update has recorded on the cluster. Returns the warnings about what it could not verify.
@@ -266,10 +167,10 @@ async fn end_records(
 }
 
 /// A saved plan that lists nodes approves their replacement.
-fn with_plan_approval(context: &Context, options: &UpdateOptions) -> UpdateOptions {
-    UpdateOptions {
-        approve_repave: options.approve_repave || context.limits.plan_approves_replacement(),
-        ..options.clone()
+fn with_plan_approval(context: &Context, consent: Consent) -> Consent {
+    Consent {
+        approves_repave: consent.approves_repave || context.limits.plan_approves_replacement(),
+        ..consent
     }
 }
 
@@ -307,11 +208,11 @@ async fn resolve_cluster_profile(
 pub(crate) fn start_apply(
     context: &Context,
     source: DocumentRef<'_>,
-    options: UpdateOptions,
+    consent: Consent,
 ) -> Operation<AppliedCluster> {
     let context = context.for_operation();
     let (document, positions) = source.into_owned();
-    let context = context.ignoring_validation(options.despite_blockers);
+    let context = context.ignoring_validation(consent.ignores_blockers);
     let supervisor =
         Supervisor::new("apply", &document.name, &context.clock).limited_by(&context.watch);
     Operation::start(supervisor, |report| async move {
@@ -319,8 +220,8 @@ pub(crate) fn start_apply(
         reject_other_back_end(source)?;
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {
-            Some(found) => apply_as_update(&context, source, found, &options, &report).await?,
-            None => create_or_update_cluster(&context, source, &options, &report).await?,
+            Some(found) => apply_as_update(&context, source, found, consent, &report).await?,
+            None => create_or_update_cluster(&context, source, consent, &report).await?,
         };
         applied.duration_s = report.duration_s();
         Ok(applied)
@@ -331,18 +232,13 @@ pub(crate) fn start_apply(
 async fn create_or_update_cluster(
     context: &Context,
     source: DocumentRef<'_>,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let document = source.document;
-    let on_blockers = if options.despite_blockers {
-        OnBlockers::Wait
-    } else {
-        OnBlockers::Fail
-    };
-    let error = match submit_new_cluster(context, source, on_blockers, report).await {
+    let ignores_blockers = consent.ignores_blockers;
+    let error = match submit_new_cluster(context, source, ignores_blockers, report).await {
         Ok((uid, permit)) => {
-            let ignores_blockers = options.despite_blockers;
             let (status, warnings) =
                 wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
                     .await?;
@@ -364,7 +260,7 @@ async fn create_or_update_cluster(
     let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
     let find = || find_cluster(&context.palette, &document.name);
     match retry(&context.clock, &context.watch, None, is_missing, find).await? {
-        Some(found) => apply_as_update(context, source, found, options, report).await,
+        Some(found) => apply_as_update(context, source, found, consent, report).await,
         None => Err(error),
     }
 }
@@ -385,7 +281,7 @@ async fn apply_as_update(
     context: &Context,
     source: DocumentRef<'_>,
     found: ClusterMatch,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
@@ -393,13 +289,7 @@ async fn apply_as_update(
         return Err(cluster_deleting_error(name));
     }
     report.report_step(format!("{name} (cluster): reading current state"));
-    let changed = update_when_created(context, source, &found.uid, options, report).await?;
-    Ok(AppliedCluster {
-        is_new: false,
-        changes: changed.changes,
-        warnings: changed.warnings,
-        ..build_apply_result(name, changed.uid, changed.look)
-    })
+    update_when_created(context, source, &found.uid, consent, report).await
 }
 
 /// Updates a cluster. If Palette is still creating it, waits for that first.
@@ -407,61 +297,20 @@ pub(crate) async fn update_when_created(
     context: &Context,
     source: DocumentRef<'_>,
     uid: &str,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
-) -> Result<UpdatedCluster, Error> {
-    let admitted = admit_update(context, source, uid, options, None).await?;
+) -> Result<AppliedCluster, Error> {
+    let admitted = admit_update(context, source, uid, consent, None).await?;
     if admitted.outcome.is_ok() {
-        return run_update(context, source, admitted, options, report).await;
+        return run_update(context, source, admitted, consent, report).await;
     }
 
-    let approval = Approval::for_creation(options.despite_blockers);
+    let approval = Approval::for_creation(consent.ignores_blockers);
     let AdmittedUpdate { diff, permit, .. } = admitted;
     let mut reconciler =
         UpdateReconciler::for_resumed_creation(context, source, &diff, approval, permit);
     reconciler.run(report).await?;
 
-    let admitted = admit_update(context, source, uid, options, Some(&reconciler.binding)).await?;
-    run_update(context, source, admitted, options, report).await
-}
-
-/// The result of updating a cluster.
-#[data(exhaustive)]
-pub struct UpdatedCluster {
-    /// The cluster name.
-    pub name: String,
-    /// The cluster's UID in Palette.
-    pub uid: String,
-    /// The changes that were made. Empty if the cluster was up to date.
-    pub changes: Vec<Change>,
-    /// The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub warnings: Vec<Problem>,
-    /// The plan from before the update.
-    pub plan: Plan,
-    /// A comparison of the plan with the actual run.
-    pub comparison: Comparison,
-    /// The last observed status of the cluster.
-    pub look: Status,
-}
-
-impl fmt::Display for UpdatedCluster {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let waited_s = self.comparison.observed.duration_s;
-        if self.changes.is_empty() && waited_s == 0 {
-            write_escaped!(f, "{} is already up to date", self.name)?;
-        } else {
-            let time = duration_text(waited_s);
-            write_escaped!(f, "{} is up to date after {time}", self.name)?;
-        }
-        append_lines(f, "  ", &self.changes)?;
-        let machines = self.look.machines.iter();
-        let erased = machines.filter(|machine| machine.status == MachineStatus::DiskErasing);
-        let erased: Vec<&str> = erased.map(|machine| &*machine.hostname).collect();
-        if !erased.is_empty() {
-            let names = erased.join(", ");
-            write!(f, "\nMAAS is still erasing the disks of {}", OneLine(names))?;
-        }
-        append_reports(f, &self.warnings)
-    }
+    let admitted = admit_update(context, source, uid, consent, Some(&reconciler.binding)).await?;
+    run_update(context, source, admitted, consent, report).await
 }

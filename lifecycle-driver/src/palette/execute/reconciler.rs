@@ -215,7 +215,7 @@ impl<'a> UpdateReconciler<'a> {
             unchanged_pools: BTreeSet::new(),
             context,
             source,
-            approval: Approval::default(),
+            approval: Approval::for_creation(false),
             watch,
             goal,
             profiles: awaited_profiles(source.document, None),
@@ -330,7 +330,7 @@ impl<'a> UpdateReconciler<'a> {
         self.failed_checks
             .record_drift(self.source.name(), drifted, plan)?;
 
-        let ignores_blockers = self.approval.options.despite_blockers || status.repave_pending;
+        let ignores_blockers = self.approval.consent.ignores_blockers || status.repave_pending;
         let blockers = match &plan.outcome {
             _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
             Ok(preview) => plan_blocking_problems(&preview.plan),
@@ -423,9 +423,8 @@ impl<'a> UpdateReconciler<'a> {
         }
         // Another client's change can make the update invalid after it has started.
         validate_changes(final_diff, self.source)?;
-        let tolerates_maintenance = self.approval.consent().tolerates_maintenance();
         let protections = locate_protections(final_diff, self.source);
-        let problems = protections.check(&final_diff.effect, tolerates_maintenance);
+        let problems = protections.check(&final_diff.effect);
         if problems.iter().any(Problem::is_error) {
             return Err(problems_to_error(&problems));
         }
@@ -493,9 +492,12 @@ impl<'a> UpdateReconciler<'a> {
         current: &ClusterDiff,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let renewed =
-            recheck_approval_for_new_targets(self.context, current, &self.approval, report).await?;
-        if let Some(approval) = renewed {
+        // A run needs no approval to replace the nodes that it has just created.
+        if !self.is_created
+            && let Some(approval) =
+                recheck_approval_for_new_targets(self.context, current, &self.approval, report)
+                    .await?
+        {
             self.approval = approval;
         }
         self.goal.set_expected_changes(current);
@@ -828,7 +830,7 @@ impl Reconciler for UpdateReconciler<'_> {
                     report,
                 )
                 .await?;
-                if !self.approval.options.approve_repave {
+                if !self.approval.consent.approves_repave {
                     // The user must approve the repave in Palette.
                     return Ok(Requeue::AfterInterval);
                 }

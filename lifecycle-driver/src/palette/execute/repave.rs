@@ -1,9 +1,7 @@
 //! Approval of node replacement. Palette calls a replacement a repave, and may hold it until it is approved.
 
-use call_definitions::Setters;
 use palette_client::RepaveState;
 use sdk_transport::{Error, ErrorKind, Suggestion, deadline, message};
-use serde::{Deserialize, Serialize};
 
 use crate::gate::{Consent, Permit, Repave};
 use crate::palette::context::Context;
@@ -16,26 +14,25 @@ use crate::plan::approval::{
     approval_not_saved_warning, describe_replacement,
 };
 use crate::reconcile::Reporter;
-use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
+use crate::{APPROVAL_NEEDED, EventKind};
 
-#[derive(Default)]
 pub(crate) struct Approval {
-    /// The effective options, including an earlier operation's approval of the same replacement.
-    pub(crate) options: UpdateOptions,
-    requested: UpdateOptions,
+    /// The caller's consent, and an earlier operation's approval of the same replacement.
+    pub(crate) consent: Consent,
+    requested: Consent,
     replacement: ReplacementTargets,
     nodes: Vec<String>,
 }
 
 impl Approval {
-    /// `options` must include the approval that a saved plan gives.
-    pub(crate) fn new(diff: &ClusterDiff, options: &UpdateOptions) -> Self {
+    /// `requested` must include the approval that a saved plan gives.
+    pub(crate) fn new(diff: &ClusterDiff, requested: Consent) -> Self {
         Self {
-            options: UpdateOptions {
-                approve_repave: options.approve_repave || diff.resumes_approved_repave(),
-                ..options.clone()
+            consent: Consent {
+                approves_repave: requested.approves_repave || diff.resumes_approved_repave(),
+                ..requested
             },
-            requested: options.clone(),
+            requested,
             replacement: diff.pools_needing_approval(),
             nodes: diff.effect.replaced_nodes(),
         }
@@ -43,20 +40,22 @@ impl Approval {
 
     /// Returns the approval of a run that only waits for a new cluster.
     pub(crate) fn for_creation(ignores_blockers: bool) -> Self {
+        let consent = Consent {
+            ignores_blockers,
+            approves_repave: false,
+            unapproved: ApprovalPolicy::WaitForPalette,
+        };
         Self {
-            options: UpdateOptions::default().ignore_blockers(ignores_blockers),
-            ..Self::default()
+            consent,
+            requested: consent,
+            replacement: ReplacementTargets::default(),
+            nodes: Vec::new(),
         }
     }
 
-    pub(crate) fn consent(&self) -> Consent {
-        Consent::from(&self.requested)
-    }
-
-    /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
-    /// starts.
-    pub(crate) fn is_stored_in_annotation(&self) -> bool {
-        !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
+    /// Returns whether the run replaces nodes, and therefore keeps its approval in a cluster annotation.
+    pub(crate) fn covers_nodes(&self) -> bool {
+        !self.replacement.is_empty()
     }
 }
 
@@ -73,14 +72,13 @@ pub(crate) async fn recheck_approval_for_new_targets(
         return Ok(None);
     }
 
-    let renewed = Approval::new(diff, &approval.requested);
-    let policy = renewed.options.unapproved;
-    if !renewed.options.approve_repave && policy != ApprovalPolicy::Proceed {
+    let renewed = Approval::new(diff, approval.requested);
+    if !renewed.consent.approves_repave {
         let repave = Repave {
             is_held_by_palette: palette_requires_approval(context, diff).await?,
             ..repave_of(diff)
         };
-        repave.check(&diff.effect, policy)?;
+        repave.check(&diff.effect, renewed.consent.unapproved)?;
     }
     report_and_save_approval(context, diff, &renewed, report).await;
     Ok(Some(renewed))
@@ -100,7 +98,7 @@ pub(crate) async fn report_and_save_approval(
         .announce_step(describe_replacement(&diff.stored.name, &approval.nodes))
         .await;
     let is_saved = diff.is_replacement_approved(&approval.replacement);
-    if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
+    if approval.consent.approves_repave && !is_saved {
         let saved = save_approval(context, diff.uid(), approval).await;
         if let Err(error) = saved {
             report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
@@ -138,7 +136,7 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
 /// Saves an approval that was given in Palette, because some changes may still be unsent. Errors are ignored: without
 /// the annotation, the next operation merely asks again.
 pub(crate) async fn save_palette_ui_approval(context: &Context, uid: &str, approval: &Approval) {
-    if approval.options.approve_repave || !approval.is_stored_in_annotation() {
+    if approval.consent.approves_repave || !approval.covers_nodes() {
         return;
     }
     let cluster = Box::pin(context.palette.cluster(uid).get()).await.ok();
@@ -171,8 +169,8 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         });
     }
 
-    let options = &approval.options;
-    if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
+    let consent = approval.consent;
+    if !consent.approves_repave && consent.unapproved == ApprovalPolicy::Fail {
         let message = format!("the change replaces nodes of cluster \"{name}\" and needs approval");
         let error = Error::refused(APPROVAL_NEEDED, message).with_evidence(
             "current state",
@@ -185,7 +183,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         ]));
     }
 
-    if !options.approve_repave {
+    if !consent.approves_repave {
         report.report_step(format!(
             "{name} (cluster): waiting for repave approval (approve in the Palette UI, or rerun with {})",
             Suggestion::Option("approve_repave")
@@ -206,48 +204,5 @@ pub(crate) async fn approve_pending_repave_if_allowed(
             Ok(true)
         }
         sent => sent.map(|()| true),
-    }
-}
-
-/// Options for changing a running cluster.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
-#[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
-pub struct UpdateOptions {
-    /// Approve a repave if Palette asks. Otherwise the update waits until the repave is approved in Palette.
-    pub approve_repave: bool,
-    /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
-    #[doc(hidden)]
-    #[serde(alias = "ignore_blockers")]
-    pub despite_blockers: bool,
-    #[serde(skip)]
-    pub(crate) unapproved: ApprovalPolicy,
-}
-
-impl UpdateOptions {
-    /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
-    #[must_use]
-    pub fn ignore_blockers(self, value: bool) -> Self {
-        self.despite_blockers(value)
-    }
-}
-
-impl From<&ApplyOptions> for UpdateOptions {
-    fn from(options: &ApplyOptions) -> Self {
-        Self {
-            approve_repave: options.approve_repave,
-            despite_blockers: options.despite_blockers,
-            unapproved: Consent::from(options).unapproved,
-        }
-    }
-}
-
-impl From<&UpdateOptions> for Consent {
-    fn from(options: &UpdateOptions) -> Self {
-        Self {
-            ignores_blockers: options.despite_blockers,
-            approves_repave: options.approve_repave,
-            unapproved: options.unapproved,
-        }
     }
 }

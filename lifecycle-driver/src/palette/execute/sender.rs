@@ -31,7 +31,7 @@ impl UpdateSender<'_> {
     pub(crate) async fn announce_step(&self, message: String) -> Result<(), Error> {
         self.report.announce_prepared_step(message).await?;
         let name = &self.document.name;
-        let call = self.report.resuming_call();
+        let call = sdk_transport::Suggestion::Apply;
         self.report.set_resume_hint(format!(
             "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
         ));

@@ -23,6 +23,7 @@ use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document, to_cluster_document,
 };
+use crate::gate::Consent;
 use crate::gate::{Effect, Permit, Progress};
 use crate::palette::commands::create::{
     awaited_gateway, fail_or_warn, wait_for_creation, wait_until_readable,
@@ -30,7 +31,6 @@ use crate::palette::commands::create::{
 use crate::palette::commands::update::update_when_created;
 use crate::palette::context::Context;
 use crate::palette::execute::profiles::published_copy;
-use crate::palette::execute::repave::UpdateOptions;
 use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::observe::inventory::list_gateways;
 use crate::palette::optional_routes::none_if_unavailable;
@@ -44,7 +44,7 @@ use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
 use crate::{Change, Created, MAAS_UNCHECKED, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
-#[data(exhaustive, Eq)]
+#[data(Eq)]
 pub struct InstalledGateway {
     /// The gateway name.
     pub name: String,
@@ -71,25 +71,23 @@ impl fmt::Display for InstalledGateway {
     }
 }
 
-/// `action` is the name of the driver method.
 pub(crate) fn start_gateway_install(
-    action: &'static str,
     context: &Context,
     gateway: &GatewayDocument,
     positions: &Positions,
     manifest: PathBuf,
-    options: UpdateOptions,
+    consent: Consent,
 ) -> Operation<InstalledGateway> {
     let context = context
         .for_operation()
-        .ignoring_validation(options.despite_blockers);
+        .ignoring_validation(consent.ignores_blockers);
     let gateway = gateway.clone();
     let positions = positions.clone();
     let supervisor =
-        Supervisor::new(action, &gateway.name, &context.clock).limited_by(&context.watch);
+        Supervisor::new("apply", &gateway.name, &context.clock).limited_by(&context.watch);
     Operation::start(supervisor, |report| async move {
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
-        run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
+        run_gateway_install(&context, &gateway, &positions, &manifest, consent, &report).await
     })
 }
 
@@ -100,7 +98,7 @@ async fn admit_installation(
     context: &Context,
     document: &GatewayDocument,
     positions: &Positions,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
 ) -> Result<(Option<Gateway>, Option<BootstrapCluster>, Permit), Error> {
     let found = match find_gateway(&context.palette, &document.name).await? {
@@ -137,9 +135,9 @@ async fn admit_installation(
         .is_some_and(|gateway| !gateway.spec.spectro_cluster_uid.is_empty());
     let permit = if is_installed {
         proposal.progress = Progress::Idle;
-        proposal.admit(&context.limits, options.into())?
+        proposal.admit(&context.limits, consent)?
     } else {
-        context.admit(proposal, options.into(), report)?
+        context.admit(proposal, consent, report)?
     };
     Ok((found, bootstrap?, permit))
 }
@@ -181,13 +179,13 @@ async fn run_gateway_install(
     document: &GatewayDocument,
     positions: &Positions,
     manifest: &Path,
-    options: &UpdateOptions,
+    consent: Consent,
     report: &Reporter,
 ) -> Result<InstalledGateway, Error> {
     let name = &document.name;
     report.report_step(format!("{name} (gateway): reading current state"));
     let (found, bootstrap, permit) =
-        admit_installation(context, document, positions, options, report).await?;
+        admit_installation(context, document, positions, consent, report).await?;
 
     let mut gateway = match found {
         Some(gateway) => {
@@ -313,7 +311,7 @@ async fn run_gateway_install(
     if creates_cluster {
         // The installation request has no tags. Adding them replaces nodes, which this run's plan has not shown.
         cluster.control_plane.machines.tags = installed_tags;
-        let ignores_blockers = options.despite_blockers;
+        let ignores_blockers = consent.ignores_blockers;
         wait_for_creation(
             context,
             &cluster,
@@ -329,7 +327,7 @@ async fn run_gateway_install(
     cluster.control_plane.size = document.size;
     let scoped = bind_saved_plan_to_cluster(context, &cluster);
     let source = (&cluster, positions).into();
-    let updated = update_when_created(&scoped, source, cluster_uid, options, report).await?;
+    let updated = update_when_created(&scoped, source, cluster_uid, consent, report).await?;
 
     let gateway = Box::pin(wait_until_gateway_running(context, &handle, name, report)).await?;
     Ok(InstalledGateway {

@@ -43,7 +43,7 @@ pub(crate) struct GatewayUpgrade {
 impl GatewayUpgrade {
     pub(crate) async fn observe(context: &Context, name: &str) -> Result<Self, Error> {
         let mut context = context.for_tenant();
-        // Released programs upgrade gateways with only a Palette key, and pass no option.
+        // A gateway upgrade needs only a Palette key, and no `without_maas`.
         context.limits.accepts_unknown_maas = true;
         let mut upgrade = Self {
             gateway: context.palette.gateways().find(name).await?,

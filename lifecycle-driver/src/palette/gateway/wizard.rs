@@ -325,7 +325,7 @@ fn validate_draft_document(document: &Value) -> Vec<Finding> {
 pub type GatewayAnswers = Map<String, Value>;
 
 /// A question of the gateway wizard.
-#[data(exhaustive)]
+#[data]
 pub struct GatewayQuestion {
     /// The JSON pointer of the document field, which is also the key of the answer.
     pub path: String,
@@ -366,7 +366,7 @@ pub enum AnswerKind {
 }
 
 /// One possible answer to a wizard question.
-#[data(exhaustive)]
+#[data]
 pub struct Choice {
     /// The value to submit as the answer.
     pub value: Value,

@@ -28,7 +28,7 @@ pub(crate) struct RolloutTracker {
     pub(crate) stored: RolloutRecord,
     /// The record of this process's last change, which Palette may have dropped.
     own: RolloutRecord,
-    /// Whether an interrupted run has left its approval but no record, as earlier releases do.
+    /// Whether an interrupted run has left its approval annotation, but no rollout record.
     has_unrecorded_change: bool,
     pub(crate) timeline: Timeline,
     pub(crate) packs: PackUpdates,

@@ -55,10 +55,7 @@ pub(crate) async fn plan_remaining_work(
         remaining: status.remaining,
         is_gateway,
     };
-    let mut plan = Plan {
-        feasible: true,
-        ..Plan::default()
-    };
+    let mut plan = crate::plan::empty_plan();
     let warnings = add_remaining_work(context, rollout, &mut plan).await;
     Ok((plan, warnings))
 }

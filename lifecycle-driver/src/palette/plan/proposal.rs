@@ -6,7 +6,7 @@ use sdk_transport::Error;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
 use super::profiles::requests::check_repave;
 use super::update::{
-    UpdatePlan, UpdatePreview, blocked_plan_error, blockers_with_source_positions,
+    PlannedChanges, UpdatePlan, blocked_plan_error, blockers_with_source_positions,
     check_key_for_update, locate,
 };
 use crate::gate::{Progress, Proposal, Protections, Repave};
@@ -19,7 +19,7 @@ use crate::{DocumentRef, Problem};
 pub(crate) struct ProposedUpdate {
     pub(crate) diff: ClusterDiff,
     /// An error if the update is rejected, or must wait until Palette has created the cluster.
-    pub(crate) outcome: Result<UpdatePreview, Error>,
+    pub(crate) outcome: Result<PlannedChanges, Error>,
     pub(crate) proposal: Proposal,
 }
 

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Plan, Refusal, Request, SubjectPath, World, admit, arg, cluster_pool_key,
+    ClusterSpec, Code, Plan, Refusal, Request, World, admit, arg, cluster_pool_key,
 };
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -43,11 +42,10 @@ use crate::palette::store::packs::{kubernetes_version, published_packs};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank};
 use crate::plan::plan_update;
-use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::constraints::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::{Change, ClusterPreview, DocumentRef, Problem, Status};
+use crate::{Change, DocumentRef, Problem, Status};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
 const MAX_PLANNING_ATTEMPTS: u32 = 3;
@@ -56,7 +54,7 @@ pub(crate) struct UpdatePlan {
     pub(crate) diff: ClusterDiff,
     /// The stages that run before `diff`, in order. See [`split_update_by_order`].
     pub(crate) stages: Vec<ClusterDiff>,
-    pub(crate) outcome: Result<UpdatePreview, Error>,
+    pub(crate) outcome: Result<PlannedChanges, Error>,
     /// The engine's refusal of a scale-up for lack of machines. Palette would accept it, and wait.
     pub(crate) shortage: Option<Error>,
 }
@@ -219,7 +217,7 @@ pub(crate) fn validate_changes(
 fn validate_update(
     diff: &ClusterDiff,
     source: DocumentRef<'_>,
-) -> Result<(UpdatePreview, Option<Error>), Error> {
+) -> Result<(PlannedChanges, Option<Error>), Error> {
     let mut warnings = validate_changes(diff, source)?;
     if diff.is_being_created() && !diff.changes.steps.is_empty() {
         // The engine can update a cluster during creation, but Palette cannot.
@@ -246,19 +244,17 @@ fn validate_update(
         locate(finding.into(), source)
     }));
 
-    let mut preview = UpdatePreview {
-        changes: diff.changes.to_changes(),
-        needs_approval: false,
-        warnings,
-        plan: Plan {
-            pack_values: Some(all_value_changes(&diff.profiles)),
-            ..plan_update(&diff.world, diff.target.clone())
-        },
-    };
+    let mut plan = plan_update(&diff.world, diff.target.clone());
+    plan.pack_values = Some(all_value_changes(&diff.profiles));
     if is_gateway_cluster(source.document) {
-        adapt_plan_to_gateway(&mut preview.plan);
+        adapt_plan_to_gateway(&mut plan);
     }
-    Ok((preview, shortage))
+    let planned = PlannedChanges {
+        changes: diff.changes.to_changes(),
+        warnings,
+        plan,
+    };
+    Ok((planned, shortage))
 }
 
 /// The engine also reports a shortage for a rolling update with `on_no_spare: refuse`, which the user has asked for.
@@ -593,41 +589,14 @@ pub(crate) fn new_cluster_planning_input(
     Ok(context.build_input_for_change(input, &document.plan()))
 }
 
-/// The changes and the plan for a cluster update.
-#[data(exhaustive)]
-pub struct UpdatePreview {
-    /// The differences between the cluster and the document.
-    pub changes: Vec<Change>,
-    /// Whether Palette will ask for approval before it replaces nodes. See
-    /// [`UpdateOptions::approve_repave`](crate::UpdateOptions::approve_repave).
-    #[serde(default)]
-    pub needs_approval: bool,
+/// The changes of an update that the engine accepts, and their plan.
+pub(crate) struct PlannedChanges {
+    pub(crate) changes: Vec<Change>,
     /// Risks, and document fields that have no effect on a running cluster or cannot be compared.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub warnings: Vec<Problem>,
+    pub(crate) warnings: Vec<Problem>,
     /// The steps that Palette is expected to take.
-    pub plan: Plan,
+    pub(crate) plan: Plan,
 }
-
-impl UpdatePreview {
-    fn view(&self, shows_all: bool) -> PlanView {
-        let pool = self.plan.min_available.keys().next();
-        let name = pool.map(|key| SubjectPath::parse(key).cluster());
-        let blockers = plan_blocking_problems(&self.plan);
-        let preview = ClusterPreview {
-            feasible: blockers.is_empty(),
-            needs_approval: self.needs_approval,
-            changes: self.changes.clone(),
-            warnings: self.warnings.clone(),
-            plan: self.plan.clone(),
-            blockers,
-            ..ClusterPreview::empty(name.unwrap_or("update"))
-        };
-        preview.view(shows_all)
-    }
-}
-
-display_as_plan!(UpdatePreview);
 
 #[cfg(test)]
 mod tests {

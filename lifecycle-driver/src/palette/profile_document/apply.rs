@@ -3,7 +3,7 @@
 use palette_client::{ClusterProfileMetadataOptions, UpdateClusterProfile, VariablesOptions};
 use sdk_transport::{Error, ErrorKind, deadline};
 
-use super::file::ProfileFile;
+use super::file::ProfileDocument;
 use super::plan::{ProfilePlan, plan_profile};
 use super::record::DocumentRecord;
 use super::requests::{create_request, updated_pack};
@@ -22,7 +22,7 @@ const MAX_ATTEMPTS: u32 = 3;
 
 pub(crate) fn start_profile_apply(
     context: &Context,
-    file: &ProfileFile,
+    file: &ProfileDocument,
 ) -> Operation<AppliedProfile> {
     let context = context.for_operation();
     let file = file.clone();
@@ -132,7 +132,7 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
 }
 
 /// Records how the version that was just published differs from its request, so that later plans ignore that.
-async fn record_stored_form(context: &Context, file: &ProfileFile) -> Result<(), Error> {
+async fn record_stored_form(context: &Context, file: &ProfileDocument) -> Result<(), Error> {
     let plan = Box::pin(plan_profile(context, file)).await?;
     let Some((stored, digest)) = plan.stored.zip(plan.drift_digest) else {
         return Ok(());

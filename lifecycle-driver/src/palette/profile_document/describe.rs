@@ -1,12 +1,13 @@
 //! Exports a published profile version as a document.
 
-use lifecycle_core::spec::{ProfileDocument, ProfilePack};
+use lifecycle_core::spec;
+use lifecycle_core::spec::ProfilePack;
 use palette_client::{Client, MASK, PackType, Registry, has_masked_value};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 
 use super::desired::default_cloud_type;
-use super::file::{ProfileFile, ProfileSelector};
+use super::file::{ProfileDocument, ProfileSelector};
 use super::stored::{PackContent, ProfileContent, ProfileVersions, StoredProfile};
 use super::variables::inexpressible_fields;
 use crate::document::pack_files::{as_inline_values, is_manifest_path};
@@ -17,7 +18,7 @@ use crate::palette::store::profiles::scope_of;
 pub(crate) async fn export_profile(
     context: &Context,
     selector: ProfileSelector,
-) -> Result<ProfileFile, Error> {
+) -> Result<ProfileDocument, Error> {
     let versions = ProfileVersions::fetch(context, &selector).await?;
     let StoredProfile { profile, content } = versions.require(&selector).await?;
     let palette = &versions.context.palette;
@@ -46,7 +47,7 @@ pub(crate) async fn export_profile(
     }
 
     let registries = palette.registries().list().await?.complete()?;
-    let mut document = ProfileDocument::new(&metadata.name, version, Vec::new())
+    let mut document = spec::ProfileDocument::new(&metadata.name, version, Vec::new())
         .scope(scope_of(metadata))
         .tags(metadata.tags())
         .variables(content.definitions());
@@ -77,7 +78,7 @@ pub(crate) async fn export_profile(
 }
 
 /// Warns about the settings for which a document has no field, and which `apply` takes from the previous version.
-fn warn_of_inherited_settings(document: &ProfileDocument, content: &ProfileContent) {
+fn warn_of_inherited_settings(document: &spec::ProfileDocument, content: &ProfileContent) {
     let mut omitted: Vec<_> = content
         .annotations
         .keys()

@@ -7,13 +7,13 @@ use super::apply::start_profile_apply;
 use super::delete::{preview_profile_deletion, start_profile_deletion};
 use super::describe::export_profile;
 use super::plan::{check_profile, plan_profile};
-use super::{AppliedProfile, DeletedProfile, ProfileFile, ProfilePreview, ProfileSelector};
+use super::{AppliedProfile, DeletedProfile, ProfileDocument, ProfilePreview, ProfileSelector};
 use crate::gate::Assessment;
 use crate::{DeletionPreview, Driver, Operation, Preflight};
 
 impl Driver {
     /// Checks every prerequisite of [`Driver::apply_profile`] and reports all findings together. Changes nothing.
-    pub fn check_profile<'a>(&'a self, profile: &'a ProfileFile) -> BoxFuture<'a, Preflight> {
+    pub fn check_profile<'a>(&'a self, profile: &'a ProfileDocument) -> BoxFuture<'a, Preflight> {
         Box::pin(check_profile(&self.context, profile))
     }
 
@@ -24,7 +24,7 @@ impl Driver {
     /// client. Other problems are in [`ProfilePreview::blockers`].
     pub fn preview_profile<'a>(
         &'a self,
-        profile: &'a ProfileFile,
+        profile: &'a ProfileDocument,
     ) -> BoxFuture<'a, Result<ProfilePreview, Error>> {
         Box::pin(async move { Ok(plan_profile(&self.context, profile).await?.preview) })
     }
@@ -33,18 +33,21 @@ impl Driver {
     ///
     /// # Errors
     /// The blockers of [`Driver::preview_profile`], such as an edit to a version that clusters use, and its errors.
-    pub fn apply_profile(&self, profile: &ProfileFile) -> Operation<AppliedProfile> {
+    pub fn apply_profile(&self, profile: &ProfileDocument) -> Operation<AppliedProfile> {
         self.run_alone(self.start_profile_apply(profile), &profile.name)
     }
 
     /// Returns the operation that the runner runs for a profile's document.
-    pub(crate) fn start_profile_apply(&self, profile: &ProfileFile) -> Operation<AppliedProfile> {
+    pub(crate) fn start_profile_apply(
+        &self,
+        profile: &ProfileDocument,
+    ) -> Operation<AppliedProfile> {
         start_profile_apply(&self.context, profile)
     }
 
     pub(crate) fn assess_profile<'a>(
         &'a self,
-        profile: &'a ProfileFile,
+        profile: &'a ProfileDocument,
     ) -> BoxFuture<'a, Result<Assessment<ProfilePreview>, Error>> {
         Box::pin(async move {
             let plan = plan_profile(&self.context, profile).await?;
@@ -60,7 +63,7 @@ impl Driver {
     pub fn describe_profile(
         &self,
         profile: impl Into<ProfileSelector>,
-    ) -> BoxFuture<'_, Result<ProfileFile, Error>> {
+    ) -> BoxFuture<'_, Result<ProfileDocument, Error>> {
         Box::pin(export_profile(&self.context, profile.into()))
     }
 

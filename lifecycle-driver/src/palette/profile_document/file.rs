@@ -4,8 +4,9 @@ use std::fmt;
 use std::ops::{Deref, DerefMut};
 use std::path::Path;
 
+use lifecycle_core::spec;
+use lifecycle_core::spec::ProfileScope;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ProfileDocument, ProfileScope};
 use sdk_transport::Error;
 
 use crate::document::pack_files::{folder_of, inline_values, is_manifest_path};
@@ -25,14 +26,14 @@ use crate::document::{ReferencedFiles, read_checked_profile, read_file};
 /// ```
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct ProfileFile {
+pub struct ProfileDocument {
     /// The content of the document.
-    pub document: ProfileDocument,
+    pub document: spec::ProfileDocument,
     pub(crate) positions: Positions,
     pub(crate) file: String,
 }
 
-impl ProfileFile {
+impl ProfileDocument {
     /// Reads and validates a YAML or JSON file.
     ///
     /// # Errors
@@ -58,7 +59,7 @@ impl ProfileFile {
     }
 
     /// Returns the document with the text of each values file and manifest in place of its path.
-    pub(crate) fn with_inline_files(&self) -> Result<ProfileDocument, Error> {
+    pub(crate) fn with_inline_files(&self) -> Result<spec::ProfileDocument, Error> {
         let mut files = ReferencedFiles::relative_to(folder_of(&self.file));
         let mut document = self.document.clone();
         for pack in &mut document.packs {
@@ -83,8 +84,8 @@ impl ProfileFile {
     }
 }
 
-impl From<ProfileDocument> for ProfileFile {
-    fn from(document: ProfileDocument) -> Self {
+impl From<spec::ProfileDocument> for ProfileDocument {
+    fn from(document: spec::ProfileDocument) -> Self {
         Self {
             document,
             positions: Positions::default(),
@@ -93,16 +94,16 @@ impl From<ProfileDocument> for ProfileFile {
     }
 }
 
-impl Deref for ProfileFile {
-    type Target = ProfileDocument;
+impl Deref for ProfileDocument {
+    type Target = spec::ProfileDocument;
 
-    fn deref(&self) -> &ProfileDocument {
+    fn deref(&self) -> &spec::ProfileDocument {
         &self.document
     }
 }
 
-impl DerefMut for ProfileFile {
-    fn deref_mut(&mut self) -> &mut ProfileDocument {
+impl DerefMut for ProfileDocument {
+    fn deref_mut(&mut self) -> &mut spec::ProfileDocument {
         &mut self.document
     }
 }
@@ -146,8 +147,8 @@ impl From<&str> for ProfileSelector {
     }
 }
 
-impl From<&ProfileFile> for ProfileSelector {
-    fn from(file: &ProfileFile) -> Self {
+impl From<&ProfileDocument> for ProfileSelector {
+    fn from(file: &ProfileDocument) -> Self {
         Self {
             scope: file.scope.or(Some(ProfileScope::Project)),
             name: file.name.clone(),

@@ -19,7 +19,7 @@ mod stored;
 mod validate;
 mod variables;
 
-pub use self::file::{ProfileFile, ProfileSelector};
+pub use self::file::{ProfileDocument, ProfileSelector};
 pub(crate) use self::plan::plan_profile;
 pub use self::results::{
     AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfilePreview,

@@ -1,13 +1,14 @@
 //! Plans a profile document. `check`, `preview` and `apply` share the result. Makes no writes.
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::{ProfileDocument, ProfileScope, fingerprint};
+use lifecycle_core::spec;
+use lifecycle_core::spec::{ProfileScope, fingerprint};
 use palette_client::{ClusterProfile, ClusterProfileTemplate, PackType};
 use sdk_transport::Error;
 
 use super::compare::ContentDiff;
 use super::desired::build_content;
-use super::file::ProfileFile;
+use super::file::ProfileDocument;
 use super::record::DocumentEdits;
 use super::results::ProfilePreview;
 use super::stored::{ProfileContent, ProfileVersions, StoredProfile};
@@ -30,7 +31,7 @@ use crate::{Check, CheckName, Preflight, Problem};
 pub(crate) struct ProfilePlan {
     /// Scoped to the project or tenant that owns the profile.
     pub(super) context: Context,
-    pub(super) document: ProfileDocument,
+    pub(super) document: spec::ProfileDocument,
     /// The document's version, if Palette has it.
     pub(super) stored: Option<StoredProfile>,
     pub(super) desired: ProfileContent,
@@ -54,7 +55,7 @@ impl ProfilePlan {
 
 pub(crate) async fn plan_profile(
     context: &Context,
-    file: &ProfileFile,
+    file: &ProfileDocument,
 ) -> Result<ProfilePlan, Error> {
     let mut problems = locate_findings(file.check(), &file.positions);
     if !problems.is_empty() {
@@ -263,7 +264,7 @@ impl ProfilePlan {
     }
 }
 
-pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Preflight {
+pub(crate) async fn check_profile(context: &Context, file: &ProfileDocument) -> Preflight {
     let summary = format!("{} {}: {} profile", file.name, file.version, file.kind);
     let mut checks = vec![Check::new(
         CheckName::Document,

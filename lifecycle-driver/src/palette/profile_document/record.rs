@@ -112,7 +112,7 @@ pub(super) struct DocumentEdits<'a> {
     stored: &'a ProfileContent,
     desired: &'a ProfileContent,
     requested: DocumentRecord,
-    /// `None` if another tool or an earlier release has published the version.
+    /// `None` if the published version has no record, for example because another tool has published it.
     recorded: Option<DocumentRecord>,
 }
 
@@ -150,7 +150,7 @@ impl<'a> DocumentEdits<'a> {
             (Some(false), Part::Values(pack)) => self.sets_other_credential(pack),
             (Some(false), Part::Variables) => self.sets_other_secret_default(),
             (Some(has_other_digest), _) => has_other_digest,
-            // Earlier releases ignored the order, and deleted a key where Helm needs a null.
+            // A version without a record can have any order, and can lack a key where Helm needs a null.
             (None, Part::PackOrder | Part::VariableOrder) => false,
             (None, Part::Values(pack)) => self.only_adds_nulls(pack) != Some(true),
             (None, _) => true,

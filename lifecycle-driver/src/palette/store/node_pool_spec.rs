@@ -160,14 +160,9 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
         _ => (None, None),
     };
 
-    let taints = pool.taints.iter().map(|taint| Taint {
-        key: taint.key.clone(),
-        value: Some(taint.value.clone()),
-        effect: taint
-            .effect
-            .as_ref()
-            .map_or("", TaintEffect::as_str)
-            .to_owned(),
+    let taints = pool.taints.iter().map(|taint| {
+        let effect = taint.effect.as_ref().map_or("", TaintEffect::as_str);
+        Taint::new(&taint.key, &taint.value, effect)
     });
     let taints = normalize_taints(&taints.collect::<Vec<_>>());
 
@@ -221,9 +216,9 @@ fn sorted_unique<T: Clone + Ord>(items: &[T]) -> Vec<T> {
 
 /// Sorts taints and treats an empty value as no value.
 fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
-    let taints = taints.iter().cloned().map(|taint| Taint {
-        value: taint.value.filter(|value| !value.is_empty()),
-        ..taint
+    let taints = taints.iter().cloned().map(|mut taint| {
+        taint.value.take_if(|value| value.is_empty());
+        taint
     });
     sorted_unique(&taints.collect::<Vec<_>>())
 }
@@ -294,23 +289,22 @@ impl NodePoolSpec {
 
     pub(crate) fn overwrite_planner_pool_spec(&self, spec: &mut PoolSpec) {
         let pool = &self.document;
-        *spec = PoolSpec {
-            size: pool.size,
-            strategy: pool.rolling_update,
-            node_repave_interval_s: pool.node_repave_interval_s,
-            skip_update: pool.skip_update,
-            min_cpu: pool.machines.min_cpu.max(1),
-            min_disk_gb: if pool.on_vm_hosts {
-                pool.machines.of_nodes(true).min_disk_gb
-            } else {
-                disk_gb_ignoring_rounding(spec.min_disk_gb, gb_to_gib(pool.machines.min_disk_gb))
-            },
-            allow_workloads: self.allow_workloads,
-            reservation: reserved_for(&pool.name, pool.on_vm_hosts),
-            labels: pool.labels.clone(),
-            taints: pool.taints.clone(),
-            ..spec.clone().machines(&pool.machines)
+        let current_disk_gb = spec.min_disk_gb;
+        *spec = spec.clone().machines(&pool.machines);
+        spec.size = pool.size;
+        spec.strategy = pool.rolling_update;
+        spec.node_repave_interval_s = pool.node_repave_interval_s;
+        spec.skip_update = pool.skip_update;
+        spec.min_cpu = pool.machines.min_cpu.max(1);
+        spec.min_disk_gb = if pool.on_vm_hosts {
+            pool.machines.of_nodes(true).min_disk_gb
+        } else {
+            disk_gb_ignoring_rounding(current_disk_gb, gb_to_gib(pool.machines.min_disk_gb))
         };
+        spec.allow_workloads = self.allow_workloads;
+        spec.reservation = reserved_for(&pool.name, pool.on_vm_hosts);
+        spec.labels = pool.labels.clone();
+        spec.taints = pool.taints.clone();
     }
 
     /// Builds the Palette request. `base` supplies the fields that the document does not set.

@@ -129,7 +129,8 @@ pub(crate) fn desired_pack_values<'a>(
 ) -> &'a str {
     let mut overrides = desired.into_iter().flat_map(|desired| &desired.packs);
     let own = overrides.find(|own| own.name == pack.name);
-    own.map_or(&pack.values, |own| &own.values)
+    own.and_then(|own| own.values.as_ref())
+        .unwrap_or(&pack.values)
 }
 
 pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, String)> {
@@ -258,7 +259,10 @@ pub(crate) fn add_cidrs_to_pack_overrides(
         return;
     };
     let own = desired.packs.iter_mut().find(|own| own.name == pack.name);
-    let current = own.as_ref().map_or(&pack.values, |own| &own.values);
+    let current = own
+        .as_ref()
+        .and_then(|own| own.values.as_ref())
+        .unwrap_or(&pack.values);
     let ranges = cidr_pack_values(network);
     // Keep the existing text if it already has these values, in any style.
     if yaml_has_values(current, &ranges) {
@@ -266,8 +270,10 @@ pub(crate) fn add_cidrs_to_pack_overrides(
     }
     let values = set_pack_values(current, &ranges);
     match own {
-        Some(own) => own.values = values,
-        None => desired.packs.push(build_pack_override(pack, values)),
+        Some(own) => own.values = Some(values),
+        None => desired
+            .packs
+            .push(PackOverride::new(&pack.name).values(values)),
     }
 }
 
@@ -275,14 +281,6 @@ pub(crate) fn describe_pack(pack: &Pack) -> String {
     // A pack that has only manifests has no version.
     let text = format!("{} {}", pack.name, pack.resolved_version());
     text.trim_end().to_owned()
-}
-
-pub(crate) fn build_pack_override(pack: &Pack, values: String) -> PackOverride {
-    PackOverride {
-        name: pack.name.clone(),
-        tag: None,
-        values,
-    }
 }
 
 #[cfg(test)]

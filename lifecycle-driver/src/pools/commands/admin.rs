@@ -272,7 +272,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
             .with_hint("choose another `name` for your document"));
     }
 
-    // A controller may have allocated a machine in the meantime. Earlier releases then no longer read the tag.
+    // A controller may have allocated a machine in the meantime. The pause of pools with members is stored on them.
     let snapshot = read_snapshot(ctx, name).await?;
     let targets: Vec<_> = snapshot.modifiable_member_machines().collect();
     annotate_machines(ctx, &targets, &updates).await.map(drop)

@@ -17,7 +17,7 @@ use crate::plan::format_count;
 use crate::plan::text::append_reports;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::OUTSIDE_WINDOW;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::state::ReconcileState;
@@ -29,7 +29,7 @@ use crate::reconcile::{Reporter, retry};
 use crate::{Problem, Status, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
-#[data(exhaustive)]
+#[data]
 pub struct AppliedPools {
     /// The name of the document.
     pub name: String,
@@ -71,7 +71,7 @@ impl fmt::Display for AppliedPools {
 
 pub(crate) async fn run_apply(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     purpose: &Purpose,
     report: &Reporter,
 ) -> Result<AppliedPools, Error> {
@@ -136,7 +136,7 @@ pub(crate) async fn run_apply(
 /// restarting.
 async fn admit_apply(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     desired: &DesiredState,
     report: &Reporter,
 ) -> Result<(PoolsPreview, Snapshot, Admission), Error> {

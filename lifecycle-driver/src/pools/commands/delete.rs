@@ -19,7 +19,7 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::erasure_path;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::context::purpose::Purpose;
@@ -41,7 +41,7 @@ use crate::{DeletionPreview, Problem, Purpose as PlanPurpose};
 const NOT_RELEASED: &str = "cannot delete the machine pools";
 
 /// The result of deleting machine pools.
-#[data(exhaustive)]
+#[data]
 pub struct ReleasedPools {
     /// The name of the document.
     pub name: String,
@@ -79,7 +79,7 @@ impl fmt::Display for ReleasedPools {
 
 pub(crate) async fn release_pool_machines(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
     if file.document.kubernetes.is_some() {
@@ -92,7 +92,7 @@ pub(crate) async fn release_pool_machines(
 pub(crate) async fn preview_delete(
     ctx: &Context,
     name: &str,
-    file: Option<&PoolsFile>,
+    file: Option<&PoolsDocument>,
 ) -> Result<DeletionPreview, Error> {
     let ctx = &ctx.with_required_search();
     let snapshot = read_snapshot(ctx, name).await?.or_other_users_pools();
@@ -308,7 +308,7 @@ async fn admit_deletion(
 
 async fn drain_and_release(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     report: &Reporter,
 ) -> Result<ReleasedPools, Error> {
     let ctx = &ctx.with_required_search();
@@ -342,7 +342,7 @@ async fn drain_and_release(
     Ok(ReleasedPools::new(name, machines, applied.duration_s))
 }
 
-fn zero_pool_sizes(file: &PoolsFile) -> PoolsFile {
+fn zero_pool_sizes(file: &PoolsDocument) -> PoolsDocument {
     let mut file = file.clone();
     // A deletion waits for no window.
     file.document.maintenance_windows = None;

@@ -4,7 +4,8 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
-use lifecycle_core::spec::{MachinePool, PoolsDocument};
+use lifecycle_core::spec;
+use lifecycle_core::spec::MachinePool;
 use maas_client::compatibility::Feature;
 use sdk_transport::{Error, ErrorKind};
 
@@ -15,7 +16,7 @@ use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::{self, images::list_images};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::{NOT_MENTIONED, NOT_SERVICED};
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::Observer;
@@ -40,7 +41,7 @@ const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
 /// deleted. Returns the members.
 pub(crate) async fn check_preconditions(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     purpose: &Purpose,
 ) -> Result<Snapshot, Error> {
     let name = &file.document.name;
@@ -57,8 +58,8 @@ pub(crate) async fn check_preconditions(
 /// Returns the document with the image names that MAAS uses and the sizes that `scale` has set.
 pub(crate) async fn resolve_images_and_sizes<'a>(
     ctx: &Context,
-    file: &'a PoolsFile,
-) -> Result<Cow<'a, PoolsFile>, Error> {
+    file: &'a PoolsDocument,
+) -> Result<Cow<'a, PoolsDocument>, Error> {
     ctx.require_pools_support().await?;
     load_size_overrides(ctx, resolve_image_names(ctx, file).await?).await
 }
@@ -66,8 +67,8 @@ pub(crate) async fn resolve_images_and_sizes<'a>(
 /// Replaces release numbers with the names that MAAS reports for machines, such as `jammy` for `22.04`.
 async fn resolve_image_names<'a>(
     ctx: &Context,
-    file: &'a PoolsFile,
-) -> Result<Cow<'a, PoolsFile>, Error> {
+    file: &'a PoolsDocument,
+) -> Result<Cow<'a, PoolsDocument>, Error> {
     let is_number = |pool: &MachinePool| {
         let release = pool.image.rsplit('/').next().unwrap_or_default();
         release.starts_with(|first: char| first.is_ascii_digit())
@@ -90,7 +91,7 @@ async fn resolve_image_names<'a>(
 /// Otherwise returns `error`.
 pub(crate) async fn blame_unknown_resource_pools(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     error: Error,
 ) -> Error {
     if error.kind() != ErrorKind::BadRequest {
@@ -129,7 +130,7 @@ pub(crate) async fn blame_unknown_resource_pools(
 /// [`Refused`](ErrorKind::Refused) for an unsupported setting.
 pub(crate) async fn check_maas_support(
     ctx: &Context,
-    document: &PoolsDocument,
+    document: &spec::PoolsDocument,
 ) -> Result<(), Error> {
     check_erase_settings(ctx, document).await?;
     check_ephemeral_deploy(ctx, document).await?;
@@ -140,7 +141,7 @@ pub(crate) async fn check_maas_support(
 /// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
 pub(crate) async fn unsupported_maas_feature_error(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
 ) -> Result<Option<Problem>, Error> {
     match check_maas_support(ctx, &file.document).await {
         Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
@@ -155,7 +156,7 @@ pub(crate) async fn unsupported_maas_feature_error(
 }
 
 /// Returns the path of the test script that `error` reports as unknown.
-fn find_unknown_test(document: &PoolsDocument, error: &Error) -> Option<String> {
+fn find_unknown_test(document: &spec::PoolsDocument, error: &Error) -> Option<String> {
     let is_reported = |test: &String| unknown_test_error(test).message() == error.message();
     document.pools.iter().enumerate().find_map(|(index, pool)| {
         if let Some(position) = pool.tests.iter().position(is_reported) {
@@ -166,7 +167,10 @@ fn find_unknown_test(document: &PoolsDocument, error: &Error) -> Option<String> 
     })
 }
 
-async fn check_ephemeral_deploy(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+async fn check_ephemeral_deploy(
+    ctx: &Context,
+    document: &spec::PoolsDocument,
+) -> Result<(), Error> {
     let Some(pool) = document.pools.iter().find(|pool| pool.in_memory) else {
         return Ok(());
     };
@@ -174,7 +178,7 @@ async fn check_ephemeral_deploy(ctx: &Context, document: &PoolsDocument) -> Resu
 }
 
 /// Checks that the region's erase settings are compatible with `keep_disks` and `erase: secure`.
-async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+async fn check_erase_settings(ctx: &Context, document: &spec::PoolsDocument) -> Result<(), Error> {
     let pools = || document.pools.iter();
     let preserving = pools().find(|pool| !pool.keep_disks.is_empty());
     let secure = pools().find(|pool| pool.erase == Erase::Secure);
@@ -216,7 +220,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
 }
 
 /// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.
-async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
+async fn check_test_scripts(ctx: &Context, document: &spec::PoolsDocument) -> Result<(), Error> {
     let tests = |pool: &&MachinePool| !pool.tests.is_empty();
     for pool in document.pools.iter().filter(tests) {
         let scripts = list_test_scripts(ctx, &pool.tests).await?;
@@ -238,7 +242,7 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
 }
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
-pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
+pub(crate) fn undeclared_pools_error(file: &PoolsDocument, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
     let is_listed = |pool: &String| {
         file.document
@@ -265,7 +269,7 @@ pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> O
 /// Adds the Nodes of the document's cluster to a snapshot. Returns a blocker for missing rights or a wrong cluster.
 pub(crate) async fn check_cluster_access(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     desired: &DesiredState,
     observer: &mut Observer,
     snapshot: &mut Snapshot,

@@ -25,7 +25,7 @@ use crate::maas_access::MaasAccess;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::hooks::{HookReplies, HookRequest, Hooks, hook_setters};
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::machine_names::{find_machine, to_hostnames};
@@ -37,9 +37,9 @@ use crate::{Operation, SavedPlan, WatchOptions};
 /// running cluster.
 ///
 /// ```no_run
-/// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
+/// # mod palette_maas { pub(crate) use lifecycle_driver::pools; }
 /// # async fn example(driver: lifecycle_driver::ClusterApiDriver) -> Result<(), sdk_transport::Error> {
-/// use palette_maas::driver::pools::ServiceOptions;
+/// use palette_maas::pools::ServiceOptions;
 ///
 /// let workers = driver.workers("edge");
 /// println!("{}", workers.service(&ServiceOptions::new().tests(["memtester"])).await?);
@@ -73,7 +73,7 @@ struct Targets {
 
 #[derive(Clone, Debug)]
 enum TargetKind {
-    Pools(Box<PoolsFile>),
+    Pools(Box<PoolsDocument>),
     Cluster(String, Arc<dyn ClusterManager>),
     /// Machine pools that are known only by name, without their document.
     PoolsByName(String),
@@ -89,13 +89,13 @@ impl Targets {
 
     /// Saved plans and annotations identify the named machines by their sorted hostnames.
     async fn resolve_machines(&self, options: &ServiceOptions) -> Result<ServiceOptions, Error> {
-        let mut hostnames = to_hostnames(&self.ctx, &options.machines).await?;
+        let Some(names) = &options.machines else {
+            return Ok(options.clone());
+        };
+        let mut hostnames = to_hostnames(&self.ctx, names).await?;
         hostnames.sort();
         hostnames.dedup();
-        Ok(ServiceOptions {
-            machines: hostnames,
-            ..options.clone()
-        })
+        Ok(options.clone().machines(hostnames))
     }
 
     async fn desired_state(&self, purpose: Purpose) -> Result<DesiredState, Error> {
@@ -160,7 +160,7 @@ impl ServiceTargets {
         }
     }
 
-    pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
+    pub(crate) fn for_pools(ctx: &Context, file: &PoolsDocument) -> Self {
         let ctx = ctx.clone();
         let kind = TargetKind::Pools(Box::new(file.clone()));
         Self::new(ctx, kind)

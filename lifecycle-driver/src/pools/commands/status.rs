@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::spec;
 use lifecycle_core::{ClusterSpec, Millis};
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::deadline;
@@ -13,7 +13,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use super::preview::{Alternatives, assess_with_options};
 use crate::inventory::cache::EventCursor;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::context::{Context, ReportOnce};
 use crate::pools::execute::progress::FULL_POLL_INTERVAL;
@@ -46,7 +46,10 @@ async fn read_members(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
 }
 
 /// Reads the status, and runs the document's ready checks. A failure that another process has recorded counts too.
-pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Result<Status, Error> {
+pub(crate) async fn read_checked_status(
+    ctx: &Context,
+    file: &PoolsDocument,
+) -> Result<Status, Error> {
     let mut snapshot = read_members(ctx, &file.document.name).await?;
 
     let mut repairs = Repairs::default();
@@ -94,7 +97,7 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
     Ok(status)
 }
 
-fn has_windows_or_fencing(document: &PoolsDocument) -> bool {
+fn has_windows_or_fencing(document: &spec::PoolsDocument) -> bool {
     document.maintenance_windows.is_some()
         || document
             .pools
@@ -104,7 +107,7 @@ fn has_windows_or_fencing(document: &PoolsDocument) -> bool {
 }
 
 /// Returns the next opening, if the windows are closed and the document's plan needs one.
-async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Millis> {
+async fn window_awaited_by_apply(ctx: &Context, file: &PoolsDocument) -> Option<Millis> {
     let now_ms = ctx.now_ms();
     let openings = ctx.calendar(Some(file))?.openings(now_ms, 0);
     if openings

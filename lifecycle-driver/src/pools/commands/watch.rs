@@ -19,7 +19,7 @@ use crate::gate::Proposal;
 use crate::plan::format_count;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::{DesiredState, Template};
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::progress::FULL_POLL_INTERVAL;
 use crate::pools::execute::repair::state::Repairs;
@@ -50,7 +50,7 @@ const MAX_BACKOFF: Duration = Duration::from_secs(300);
 #[non_exhaustive]
 pub enum PoolsSource {
     /// A fixed document.
-    Document(Box<PoolsFile>),
+    Document(Box<PoolsDocument>),
     /// A file, which is reloaded when it changes.
     File(PathBuf),
 }
@@ -66,7 +66,7 @@ impl PoolsSource {
     fn load(&self) -> Result<LoadedDocument, Error> {
         let file = match self {
             Self::Document(file) => (**file).clone(),
-            Self::File(path) => PoolsFile::read(path)?,
+            Self::File(path) => PoolsDocument::read(path)?,
         };
         file.validate()?;
         let texts = file.user_data()?;
@@ -74,20 +74,20 @@ impl PoolsSource {
     }
 }
 
-impl From<PoolsFile> for PoolsSource {
-    fn from(file: PoolsFile) -> Self {
+impl From<PoolsDocument> for PoolsSource {
+    fn from(file: PoolsDocument) -> Self {
         Self::Document(Box::new(file))
     }
 }
 
 impl From<lifecycle_core::spec::PoolsDocument> for PoolsSource {
     fn from(document: lifecycle_core::spec::PoolsDocument) -> Self {
-        PoolsFile::from(document).into()
+        PoolsDocument::from(document).into()
     }
 }
 
-impl From<&PoolsFile> for PoolsSource {
-    fn from(file: &PoolsFile) -> Self {
+impl From<&PoolsDocument> for PoolsSource {
+    fn from(file: &PoolsDocument) -> Self {
         file.clone().into()
     }
 }
@@ -106,7 +106,7 @@ impl From<PathBuf> for PoolsSource {
 }
 
 /// A document with its user data by pool name.
-type LoadedDocument = (PoolsFile, BTreeMap<String, String>);
+type LoadedDocument = (PoolsDocument, BTreeMap<String, String>);
 
 /// Reconciles until the operation is stopped.
 pub(crate) async fn run_continuously(
@@ -240,7 +240,7 @@ impl ContinuousReconciler<'_> {
 
     /// A new document is rejected as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
     /// yet, are limited by [`ReleaseLimiter`](crate::pools::plan::release_limit::ReleaseLimiter) alone.
-    fn must_check_limit(&self, file: &PoolsFile, desired: &DesiredState) -> bool {
+    fn must_check_limit(&self, file: &PoolsDocument, desired: &DesiredState) -> bool {
         let limit = self.ctx.limits.effective_max_lost(file.document.max_lost);
         let is_checked = self.within_limit.as_ref() == Some(&desired.fingerprint);
         self.purpose.applies_document() && limit.is_some() && !is_checked
@@ -517,7 +517,7 @@ impl Reconciler for ContinuousReconciler<'_> {
 /// Returns the errors in user data that block the plan. Computes the plan only if the user data has problems.
 async fn deployment_blockers(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     desired: &DesiredState,
 ) -> Result<Vec<Problem>, Error> {
     let templates = desired.templates.values();

@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use lifecycle_core::spec::{MachinePool, PoolsDocument, Repair};
+use lifecycle_core::spec;
+use lifecycle_core::spec::{MachinePool, Repair};
 use lifecycle_core::{ClusterSpec, Owner, Rev};
 use maas_client::{DeployOptions, Machine};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
-use super::document::{DocumentSizes, PoolsFile};
+use super::document::{DocumentSizes, PoolsDocument};
 use super::protection_settings::Settings;
 use super::purpose::Purpose;
 use super::user_data_secrets::{FinalUserData, UserDataSecrets};
@@ -25,7 +26,7 @@ pub(crate) struct DesiredState {
     /// Maps equivalent revisions to the current one.
     pub(crate) revisions: BTreeMap<Rev, Rev>,
     /// Absent for a deletion, for a cluster's workers, and for a repair without a document.
-    pub(crate) document: Option<PoolsDocument>,
+    pub(crate) document: Option<spec::PoolsDocument>,
     pub(crate) document_sizes: DocumentSizes,
     pub(crate) templates: BTreeMap<String, Template>,
     pub(crate) protection: Settings,
@@ -97,7 +98,7 @@ impl DesiredState {
         }
     }
 
-    pub(crate) fn from_file(file: &PoolsFile, purpose: Purpose) -> Result<Self, Error> {
+    pub(crate) fn from_file(file: &PoolsDocument, purpose: Purpose) -> Result<Self, Error> {
         file.validate()?;
         let texts = file.user_data()?;
         let spec = file.document.plan(&texts);
@@ -132,7 +133,7 @@ impl DesiredState {
     }
 }
 
-pub(crate) fn load_kubernetes_client(file: &PoolsFile) -> Result<Option<ApiServer>, Error> {
+pub(crate) fn load_kubernetes_client(file: &PoolsDocument) -> Result<Option<ApiServer>, Error> {
     let Some(kubernetes) = &file.document.kubernetes else {
         return Ok(None);
     };

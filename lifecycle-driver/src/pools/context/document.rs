@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::path::{Path, PathBuf};
 
+use lifecycle_core::spec;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{MachinePool, PoolsDocument, user_data};
+use lifecycle_core::spec::{MachinePool, user_data};
 use lifecycle_core::{ClusterSpec, Severity, WorldSource};
 use sdk_transport::Error;
 
@@ -18,9 +19,9 @@ pub(crate) type DocumentSizes = BTreeMap<String, u32>;
 
 /// A machine pools document, with its source positions and the folder of the files that it refers to.
 #[derive(Clone, Debug, PartialEq)]
-pub struct PoolsFile {
+pub struct PoolsDocument {
     /// The parsed document.
-    pub document: PoolsDocument,
+    pub document: spec::PoolsDocument,
     /// The line and column of each field.
     pub positions: Positions,
     /// Warnings from parsing the document.
@@ -32,7 +33,7 @@ pub struct PoolsFile {
     pub(crate) document_sizes: DocumentSizes,
 }
 
-impl PoolsFile {
+impl PoolsDocument {
     /// Reads a YAML or JSON file.
     ///
     /// # Errors
@@ -57,7 +58,7 @@ impl PoolsFile {
 
     /// Wraps a document that was read from `file` and may have been modified since.
     #[must_use]
-    pub fn new(document: PoolsDocument, positions: Positions, file: &str) -> Self {
+    pub fn new(document: spec::PoolsDocument, positions: Positions, file: &str) -> Self {
         let folder = Path::new(file).parent().map(PathBuf::from);
         Self {
             document,
@@ -103,7 +104,7 @@ impl PoolsFile {
     }
 
     /// Returns the document with the content of each `user_data` file in place of its path.
-    pub(crate) fn with_inline_user_data(&self) -> Result<PoolsDocument, Error> {
+    pub(crate) fn with_inline_user_data(&self) -> Result<spec::PoolsDocument, Error> {
         let mut document = self.document.clone();
         let mut texts = self.user_data()?;
         for pool in &mut document.pools {
@@ -141,23 +142,23 @@ impl PoolsFile {
     }
 }
 
-impl Deref for PoolsFile {
-    type Target = PoolsDocument;
+impl Deref for PoolsDocument {
+    type Target = spec::PoolsDocument;
 
-    fn deref(&self) -> &PoolsDocument {
+    fn deref(&self) -> &spec::PoolsDocument {
         &self.document
     }
 }
 
-impl DerefMut for PoolsFile {
-    fn deref_mut(&mut self) -> &mut PoolsDocument {
+impl DerefMut for PoolsDocument {
+    fn deref_mut(&mut self) -> &mut spec::PoolsDocument {
         &mut self.document
     }
 }
 
 /// Reads the `user_data` files, so that plans compare their contents. If that fails, plans compare their paths.
-impl From<&PoolsFile> for WorldSource {
-    fn from(file: &PoolsFile) -> Self {
+impl From<&PoolsDocument> for WorldSource {
+    fn from(file: &PoolsDocument) -> Self {
         file.with_inline_user_data()
             .as_ref()
             .unwrap_or(&file.document)
@@ -171,8 +172,8 @@ pub(crate) fn is_inline_user_data(text: &str) -> bool {
 }
 
 /// Wraps a document that was built in code. Its relative paths start at the current directory.
-impl From<PoolsDocument> for PoolsFile {
-    fn from(document: PoolsDocument) -> Self {
+impl From<spec::PoolsDocument> for PoolsDocument {
+    fn from(document: spec::PoolsDocument) -> Self {
         Self::new(document, Positions::default(), "")
     }
 }

@@ -34,7 +34,7 @@ pub(crate) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 pub(crate) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 30] = [
+pub const CODES: &[(&str, &str)] = &[
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",

@@ -9,7 +9,7 @@ use crate::Purpose as PlanPurpose;
 use crate::plan::operation_plan::OperationPlan;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::unready::TimeoutAction;
@@ -33,7 +33,7 @@ fn context() -> Context {
 /// The document `lab`, whose pool `web` has these fields.
 fn desired(fields: &str) -> DesiredState {
     let text = format!("name: lab\npools: [{{name: web, image: ubuntu/jammy, {fields}}}]");
-    let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
+    let file = PoolsDocument::parse(&text, "pools.yaml").unwrap();
     DesiredState::from_file(&file, Purpose::Apply).unwrap()
 }
 

@@ -179,7 +179,7 @@ impl<'a> MemberSearch<'a> {
         .await?;
         self.found = ids_of(&self.claimed);
         // The first response reveals the skew of the local clock.
-        let at_ms = ctx.clock.put_right(started).as_millisecond();
+        let at_ms = ctx.clock.correct_skew(started).as_millisecond();
 
         let tagged = list_among(ctx, MachineFilter::new().tags([adoption_tag(name)]), only).await;
         // MAAS rejects a filter by a tag that does not exist.

@@ -3,14 +3,14 @@
 
 use std::borrow::Cow;
 
-use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::spec;
 use sdk_transport::Error;
 
 use super::members::read_snapshot;
 use super::snapshot::Snapshot;
 use crate::plan::settings::{PlannedSettings, REMOVED, bounds_path};
 use crate::pools::context::Context;
-use crate::pools::context::document::{DocumentSizes, PoolsFile};
+use crate::pools::context::document::{DocumentSizes, PoolsDocument};
 use crate::pools::store::member::Member;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::sizes::{SizeOverrides, parse_size_overrides};
@@ -53,7 +53,10 @@ pub(crate) fn pool_min_and_max_size(snapshot: &Snapshot, pool: &str) -> Option<(
 }
 
 /// Returns the stored bounds that the document changes, for the saved plan.
-pub(crate) fn changed_bounds(snapshot: &Snapshot, document: &PoolsDocument) -> PlannedSettings {
+pub(crate) fn changed_bounds(
+    snapshot: &Snapshot,
+    document: &spec::PoolsDocument,
+) -> PlannedSettings {
     let describe = |(min, max): (u32, u32)| format!("{min} to {max}");
     let stored = size_overrides(snapshot);
 
@@ -71,7 +74,7 @@ pub(crate) fn changed_bounds(snapshot: &Snapshot, document: &PoolsDocument) -> P
 /// Applies the stored sizes to a document, within its bounds. Returns whether any size has changed.
 pub(crate) fn apply_size_overrides(
     snapshot: &Snapshot,
-    document: &mut PoolsDocument,
+    document: &mut spec::PoolsDocument,
     document_sizes: &DocumentSizes,
 ) -> bool {
     let sizes = size_overrides(snapshot);
@@ -93,8 +96,8 @@ pub(crate) fn apply_size_overrides(
 
 pub(crate) async fn load_size_overrides<'a>(
     ctx: &Context,
-    file: Cow<'a, PoolsFile>,
-) -> Result<Cow<'a, PoolsFile>, Error> {
+    file: Cow<'a, PoolsDocument>,
+) -> Result<Cow<'a, PoolsDocument>, Error> {
     if file
         .document
         .pools

@@ -4,7 +4,7 @@ use lifecycle_core::{Action, Plan, Verb, World};
 use sdk_transport::Error;
 
 use crate::plan::steps::plan_has_action;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::observe::deploy_obstacles::DeployObstacles;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::ownership::is_released;
@@ -18,7 +18,7 @@ pub(crate) fn may_deploy(plan: &Plan, world: &World, pool: &str) -> bool {
 
 /// Returns each obstacle as an error if its pool may deploy a machine, and otherwise as a warning.
 pub(crate) fn rate_obstacles(
-    file: &PoolsFile,
+    file: &PoolsDocument,
     obstacles: DeployObstacles,
     plan: &Plan,
     world: &World,

@@ -34,10 +34,8 @@ fn is_healthy_and_staying(snapshot: &Snapshot, machine: &Member) -> bool {
 
 /// Returns why the pools must not allocate a departing machine again, and until when.
 pub(crate) fn reallocation_exclusion(snapshot: &Snapshot, machine: &Member) -> Option<Exclusion> {
-    let exclusion = |reason: String, since: Millis| Exclusion {
-        why: reason,
-        until_ms: since.saturating_add(EXCLUSION_MS),
-    };
+    let exclusion =
+        |reason: String, since: Millis| Exclusion::new(reason, since.saturating_add(EXCLUSION_MS));
     if let Some(since) = machine.removed.at_ms() {
         return Some(exclusion(machine.removal_reason(), since));
     }

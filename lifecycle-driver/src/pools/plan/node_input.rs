@@ -244,12 +244,13 @@ impl NodeInput<'_> {
                 Some(workers) => {
                     workers.drain_status(id, since_ms, self.history.blocked_drains.get(id))
                 }
-                None => Drain {
-                    by: DrainBy::Engine,
-                    state: DrainState::Done,
-                    started_ms: Some(since_ms),
-                    ..Drain::default()
-                },
+                None => {
+                    let mut drain = Drain::default();
+                    drain.by = DrainBy::Engine;
+                    drain.state = DrainState::Done;
+                    drain.started_ms = Some(since_ms);
+                    drain
+                }
             };
         }
     }

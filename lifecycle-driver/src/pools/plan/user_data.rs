@@ -9,13 +9,13 @@ use sdk_transport::Error;
 
 use super::deployability::may_deploy;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::{PoolsFile, is_inline_user_data};
+use crate::pools::context::document::{PoolsDocument, is_inline_user_data};
 use crate::pools::context::user_data_secrets::{FinalUserData, UserDataSecrets};
 use crate::problem::{Problem, problems_to_error};
 
 /// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
 pub(crate) fn check_user_data(
-    file: &PoolsFile,
+    file: &PoolsDocument,
     texts: &BTreeMap<String, String>,
     plan: &Plan,
     world: &World,
@@ -43,7 +43,7 @@ pub(crate) fn check_user_data(
 ///
 /// # Errors
 /// [`Refused`](sdk_transport::ErrorKind::Refused) for each pool that would deploy such data.
-pub(crate) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
+pub(crate) fn check_user_data_size(file: &PoolsDocument) -> Result<(), Error> {
     let texts = file.user_data()?;
     let pools = file.document.pools.iter().enumerate();
     let problems = pools
@@ -72,7 +72,7 @@ pub(crate) fn find_user_data_error(desired: &DesiredState, pool: &str) -> Option
 }
 
 fn read_final_user_data(
-    file: &PoolsFile,
+    file: &PoolsDocument,
     texts: &BTreeMap<String, String>,
     pool: &MachinePool,
 ) -> Option<FinalUserData> {
@@ -80,7 +80,7 @@ fn read_final_user_data(
     Some(FinalUserData::new(pool, &secrets, texts.get(&pool.name)?))
 }
 
-fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
+fn user_data_error_with_file_position(file: &PoolsDocument, index: usize, detail: &str) -> Problem {
     user_data_problem(&file.document.pools[index], index, detail).with_position(&file.positions)
 }
 

@@ -9,7 +9,7 @@ use super::transitions::Updates;
 /// Stored as three numbers, separated by spaces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DrainPause {
-    /// The start of the drain. An earlier release leaves the record behind when it cancels a drain.
+    /// The start of the drain. It identifies a record that a cancelled drain has left behind.
     leaving_ms: Millis,
     paused_ms: Millis,
     /// The time up to which the record is complete.

@@ -1,7 +1,6 @@
 //! Maps the repair state machine's incident to the two annotations that store it.
 //!
 //! The step of a rolling restart is in the service annotation, and everything else is in the repair annotation.
-//! Earlier releases rely on that division, and can run beside this one.
 
 use lifecycle_core::repair::{Attempt, Ending, Incident, Phase, Shutdown, Step, Trigger};
 
@@ -19,7 +18,7 @@ pub(super) fn merge_incident(
     };
 
     if let Some(step) = record.job.repair {
-        // Earlier releases recorded a repair step in the service annotation.
+        // A stored service annotation can also hold a repair step.
         if record.phase != service::Phase::Done {
             // The step was recorded as tried before it began, which is no evidence that it ran.
             incident.tried.remove(&step);
@@ -87,7 +86,7 @@ pub(crate) fn to_job_progress(job: &JobSpec, attempt: &Attempt) -> JobProgress {
 /// Returns the repair annotation. An empty incident has an empty value, which removes the annotation.
 pub(crate) fn to_repair_annotation(incident: &Incident) -> (&'static str, String) {
     let mut incident = incident.clone();
-    // Earlier releases discard an incident whose trigger they do not know.
+    // The repair annotation has no trigger `service`.
     if let Some(shutdown) = incident
         .shutdown
         .as_mut()

@@ -24,7 +24,7 @@ pub(crate) struct JobSpec {
     pub(crate) tests: Vec<String>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) parameters: Parameters,
-    /// The repair step of a job that an earlier release started.
+    /// The repair step of a stored job. It is only read: new steps go to the repair annotation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) repair: Option<RepairStep>,
     /// A fingerprint of the machines that the call has named.
@@ -82,7 +82,7 @@ pub(crate) struct JobProgress {
     /// The node's boot ID before the restart.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) boot_id: Option<String>,
-    /// The phase in the repair state machine. Earlier releases write only `phase`, and drop the following fields.
+    /// The phase in the repair state machine. A stored record can have only `phase`, and lack the following fields.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) step_phase: Option<repair::Phase>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -125,7 +125,7 @@ impl JobProgress {
 
 /// Returns the key and value of the service annotation with every parameter masked.
 ///
-/// Earlier releases stored passwords in it. An unreadable value becomes `{}`, which still means "in progress".
+/// A stored annotation can contain passwords. An unreadable value becomes `{}`, which still means "in progress".
 pub(crate) fn masked_job_annotation(
     annotations: &BTreeMap<String, String>,
 ) -> Option<(&'static str, String)> {

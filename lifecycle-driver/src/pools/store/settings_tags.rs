@@ -24,7 +24,7 @@ pub(crate) enum Setting {
 
 /// The content of a setting's tag.
 pub(crate) struct StoredSetting {
-    /// Earlier releases recorded no owner, and created the pause tag only for pools without members.
+    /// A stored pause tag without an owner applies only to pools without members.
     pub(crate) has_owner: bool,
     pub(crate) value: String,
 }

@@ -207,7 +207,7 @@ pub(super) fn bind_run_options(
     options: &ApplyOptions,
     schedule: ScheduleOptions,
 ) -> AnyDriver {
-    let mut driver = driver.ignore_validation(options.despite_blockers);
+    let mut driver = driver.ignore_validation(options.ignore_blockers);
     let limits = driver.limits_mut();
     limits.fails_fast |= schedule.fail_fast;
     limits.versions.enable();

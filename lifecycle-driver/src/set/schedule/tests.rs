@@ -13,11 +13,12 @@ fn options(concurrency: u32, fail_fast: bool) -> ScheduleOptions {
 }
 
 fn machines(prefix: &str, count: u32, cpu: u32) -> Vec<Machine> {
-    let machine = |number| Machine {
-        system_id: format!("{prefix}{number}"),
-        hostname: format!("{prefix}{number}"),
-        cpu,
-        ..Machine::default()
+    let machine = |number| {
+        let mut machine = Machine::default();
+        machine.system_id = format!("{prefix}{number}");
+        machine.hostname = format!("{prefix}{number}");
+        machine.cpu = cpu;
+        machine
     };
     (0..count).map(machine).collect()
 }
@@ -30,11 +31,9 @@ fn free(machines: Vec<Machine>) -> Capacity {
 }
 
 fn need(min_cpu: u32, growth: u32, returning: Vec<Machine>) -> Need {
-    let pool = PoolSpec {
-        min_cpu,
-        resource_pool: String::new(),
-        ..PoolSpec::worker("workers", 0)
-    };
+    let mut pool = PoolSpec::worker("workers", 0);
+    pool.min_cpu = min_cpu;
+    pool.resource_pool = String::new();
     Need {
         required: pool.clone(),
         sent: pool,

@@ -1,5 +1,6 @@
 //! Denies each read of each plan in turn. The plan must fail, or say more than before.
 
+use lifecycle_driver::ApplyOptions;
 use std::collections::BTreeSet;
 use std::fmt::{Display, Write};
 use std::sync::{Arc, Mutex};
@@ -135,19 +136,22 @@ async fn palette_plans_report_each_denied_read() {
     let mut lab = ProfilesFixture::start().await;
     lab.fields["image"] = json!("ubuntu/jammy");
     let (driver, mut denials) = (&lab.driver, Denials::new(&lab.testbed));
-    let (gateway, positions) = (gateway_with(json!({})), Default::default());
+    let gateway = gateway_with(json!({}));
     let mut cluster = lab.document();
     denials
         .try_on("creation", || driver.preview(&cluster))
         .await;
     denials
-        .try_on("creation", || driver.preview_gateway(&gateway, &positions))
+        .try_on("creation", || driver.preview(&gateway))
         .await;
 
     lab.apply().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("manifest.yaml");
-    let installation = driver.install_gateway(&gateway, &positions, manifest);
+    let installation = driver
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway, &ApplyOptions::new());
     installation.await.unwrap();
     cluster.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     let (restart, repair) = (ServiceOptions::new(), RepairOptions::new());

@@ -7,7 +7,6 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::{
     ApplyOptions, DocumentSet, Driver, EventKind, MAAS_UNCHECKED, Operation, SetOptions,
-    UpdateOptions,
 };
 use maas_client::CreateDnsResource;
 use sdk_transport::ErrorKind;
@@ -102,8 +101,8 @@ async fn every_other_operation_that_releases_machines_warns_once() {
     run_with_warning(driver.scale("shop", None, 1), OF_NODES).await;
 
     lab.fields["cluster_profile"]["version"] = json!("1.1.0");
-    let options = UpdateOptions::default().approve_repave(true);
-    run_with_warning(driver.update(&lab.document(), &options), OF_NODES).await;
+    let options = ApplyOptions::default().approve_repave(true);
+    run_with_warning(driver.apply(&lab.document(), &options), OF_NODES).await;
 
     let plan = driver.preview_delete("shop").await.unwrap();
     assert_warns_once(&plan, OF_NODES);
@@ -119,7 +118,10 @@ async fn gateway_operations_warn_once() {
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("manifest.yaml");
 
-    let installation = driver.install_gateway(&gateway, &Default::default(), manifest);
+    let installation = driver
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway, &ApplyOptions::new());
     run_with_warning(installation, RESERVATIONS).await;
     let preview = driver.preview_delete_gateway(&gateway.name).await.unwrap();
     assert_warns_once(preview, OF_NODES);

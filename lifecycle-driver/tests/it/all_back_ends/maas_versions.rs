@@ -1,6 +1,7 @@
 //! The same tasks on each MAAS version that the simulator acts as.
 
 use lifecycle_core::MachineSet;
+use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::doctor::describe_maas_features;
 use lifecycle_driver::pools::{AdoptOptions, RepairOptions, ServiceOptions};
 use maas_client::compatibility::ServerVersion;
@@ -157,12 +158,12 @@ fn deployment_in_memory_is_recognized_without_its_field() {
 async fn cluster_in_two_resource_pools_is_created_and_deleted() {
     for version in VERSIONS {
         let fixture = start(version).await;
-        let (mut document, positions) = example_cluster();
+        let (mut document, _) = example_cluster();
         document.workers[0].machines.resource_pool = "pool-a".to_owned();
         assert_ne!(document.control_plane.machines.resource_pool, "pool-a");
 
         let driver = palette_driver(&fixture.testbed).interval(HOUR / 6);
-        driver.create(&document, &positions).await.unwrap();
+        driver.apply(&document, &ApplyOptions::new()).await.unwrap();
         fixture.admin.machine_holders().await.unwrap();
         driver.delete(&document.name).await.unwrap();
         let machines = fixture.testbed.region().machines();

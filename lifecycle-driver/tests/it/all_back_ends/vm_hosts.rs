@@ -221,7 +221,7 @@ async fn update_that_would_release_a_vm_host_with_guests_is_rejected() {
         assert!(message.contains("vm-guests-"), "{message}");
         let approved = ApplyOptions::new()
             .approve_repave(true)
-            .despite_blockers(true);
+            .ignore_blockers(true);
         let refused = fixture.driver.apply(fewer, &approved).await.unwrap_err();
         assert_eq!(refused.code(), "E_VM_HOST_IN_USE", "{refused}");
     }

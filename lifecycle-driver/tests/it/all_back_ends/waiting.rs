@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use lifecycle_driver::{ApplyOptions, ProfileFile, WatchOptions};
+use lifecycle_driver::{ApplyOptions, ProfileDocument, WatchOptions};
 
 use serde_json::json;
 use testbed::palette::Trouble;
@@ -128,8 +128,8 @@ async fn recheck_reads_nothing_twice() {
 async fn wait_for_an_approval_in_palette_does_not_plan_at_each_poll() {
     let lab = Lab::start(WatchOptions::new()).await;
     lab.apply(&example()).await;
-    let options = lifecycle_driver::UpdateOptions::new().approve_repave(false);
-    let mut update = lab.driver.update(&upgraded_example(), &options);
+    let options = ApplyOptions::new().wait_for_approval(true);
+    let mut update = lab.driver.apply(&upgraded_example(), &options);
     run_until(&lab.testbed, &mut update, 15 * MINUTE, || false).await;
 
     let wait = async { drop(run_until(&lab.testbed, &mut update, 60 * MINUTE, || false).await) };
@@ -199,7 +199,7 @@ async fn wait_for_an_add_on_does_not_plan_at_each_poll() {
     let lab = Lab::start(WatchOptions::new()).await;
     let packs = json!([{"name": "nginx", "version": "1.12.3"}]);
     let profile = json!({"name": "web", "version": "1.0.0", "type": "add-on", "packs": packs});
-    let profile = ProfileFile::parse(&profile.to_string(), "web.json").unwrap();
+    let profile = ProfileDocument::parse(&profile.to_string(), "web.json").unwrap();
     lab.driver.apply_profile(&profile).await.unwrap();
     let mut document = example();
     lab.apply(&document).await;

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use lifecycle_driver::ClusterFile;
+use lifecycle_driver::ClusterDocument;
 use sdk_transport::environment::Environment;
 use sdk_transport::warning::heard;
 use serde_json::{Value, json};
@@ -340,7 +340,8 @@ async fn invalid_entries_are_refused_before_any_write() {
 #[tokio::test]
 async fn profiles_annotation_of_an_earlier_build_keeps_its_meaning() {
     let stored: Value = read_stored_data("cluster-with-addons");
-    let file = ClusterFile::parse(stored["document"].as_str().unwrap(), "cluster.yaml").unwrap();
+    let file =
+        ClusterDocument::parse(stored["document"].as_str().unwrap(), "cluster.yaml").unwrap();
     let mut lab = ProfilesFixture::start().await;
     let uid = lab.publish("web@1.0.0", nginx("1.13.1")).await;
     lab.apply().await.unwrap();

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec;
 use lifecycle_driver::document::{read_cluster, write};
-use lifecycle_driver::{ApplyOptions, ClusterFile, EventKind, Operation, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, ClusterDocument, EventKind, Operation};
 use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
 
@@ -17,7 +17,7 @@ use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
 use crate::support::virtual_network::palette_builder;
 
-fn with_newer_profile(document: &ClusterDocument) -> ClusterDocument {
+fn with_newer_profile(document: &spec::ClusterDocument) -> spec::ClusterDocument {
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = None;
@@ -218,10 +218,10 @@ async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
     let fixture = start_palette_with_cluster(&document).await;
     let next = with_newer_profile(&document);
     fixture.testbed.clock().set_speed(100.0).unwrap();
-    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
-    assert!(run_until_approval_is_pending(&mut update).await < 10 * 60_000);
-    drop(update);
     let waiting = ApplyOptions::new().wait_for_approval(true);
+    let mut first = fixture.driver.apply(&next, &waiting);
+    assert!(run_until_approval_is_pending(&mut first).await < 10 * 60_000);
+    drop(first);
     let mut apply = fixture.driver.apply(&next, &waiting);
     assert!(run_until_approval_is_pending(&mut apply).await < 10 * 60_000);
     drop(apply);
@@ -410,17 +410,17 @@ async fn errors_keep_file_line_numbers_after_the_document_is_modified_in_memory(
     let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("cluster.yaml");
-    let missing = ClusterFile::read(&path).unwrap_err();
+    let missing = ClusterDocument::read(&path).unwrap_err();
     assert!(missing.to_string().contains("cluster.yaml"), "{missing}");
     std::fs::write(&path, EXAMPLE.replace("size: 3\n", "sise: 3\n")).unwrap();
-    let mistaken = ClusterFile::read(&path).unwrap_err().to_string();
+    let mistaken = ClusterDocument::read(&path).unwrap_err().to_string();
     assert!(
         mistaken.contains("cluster.yaml:") && mistaken.contains("did you mean"),
         "{mistaken}"
     );
 
     std::fs::write(&path, EXAMPLE).unwrap();
-    let mut cluster = ClusterFile::read(&path).unwrap();
+    let mut cluster = ClusterDocument::read(&path).unwrap();
     cluster.workers[0].size = 500;
     let preview = fixture.driver.preview(&cluster).await.unwrap();
     let line = EXAMPLE

@@ -29,7 +29,9 @@ async fn gateways_account_is_reused_although_it_has_another_url() {
     let gateway = gateway_with(json!({"maas": maas}));
     let manifest = folder.path().join("manifest.yaml");
     lab.driver
-        .install_gateway(&gateway, &Default::default(), manifest)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway, &ApplyOptions::new())
         .await
         .unwrap();
 
@@ -95,7 +97,7 @@ async fn revoked_key_is_named_until_it_is_replaced() {
     assert_contains(lab.driver.scale("shop", None, 2).await.unwrap_err(), &named);
     assert_eq!(write_summaries(&lab.testbed), [""; 0]);
 
-    let options = ApplyOptions::new().despite_blockers(true);
+    let options = ApplyOptions::new().ignore_blockers(true);
     let driver = lab
         .driver
         .clone()

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Field, POOLS_FIELDS, Replaces};
 use lifecycle_driver::document::read_cluster;
-use lifecycle_driver::{Change, EDITS, Edit, EventKind, UpdateOptions};
-use serde_json::{Value, json};
+use lifecycle_driver::{ApplyOptions, Change, EDITS, Edit, EventKind, Problem};
 use testbed::{Fault, FaultKind};
 
 use crate::support::event_collection::run_with_events;
@@ -81,7 +80,7 @@ async fn no_field_change_is_silently_ignored() {
     create_cluster(&fixture, &parse_cluster(&whole)).await;
     let unchanged = fixture
         .driver
-        .preview_update(&parse_cluster(&whole))
+        .preview(&parse_cluster(&whole))
         .await
         .unwrap();
     assert_eq!(
@@ -96,56 +95,47 @@ async fn no_field_change_is_silently_ignored() {
         if field == "/schema_version" {
             continue; // It has only one valid value.
         }
-        let outcome = fixture
-            .driver
-            .preview_update(&with_changed_field(&whole, &field, uid))
-            .await;
-        let names = |path: &Value| {
-            let path = path.as_str().unwrap_or_default();
-            !path.is_empty() && Edit::of(path) == Edit::of(&field.replace('*', "0"))
+        let changed = with_changed_field(&whole, &field, uid);
+        let outcome = fixture.driver.preview(&changed).await.unwrap();
+        let names = |problem: &Problem| {
+            !problem.path.is_empty()
+                && Edit::of(&problem.path) == Edit::of(&field.replace('*', "0"))
         };
-        let is_right = match (Edit::of(&field).unwrap(), &outcome) {
+        let is_right = match (Edit::of(&field).unwrap(), outcome.blockers.first()) {
             // The simulator has only one profile, no machine of another architecture, and no VM host.
-            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/name" => error
-                .message()
+            (Edit::CarriedOut, Some(blocker)) if field == "/cluster_profile/name" => blocker
+                .message
                 .contains(r#"cluster profile "another" not found"#),
-            (Edit::CarriedOut, Err(error)) if field == "/cluster_profile/scope" => {
-                error.message().contains("not found in the project scope")
+            (Edit::CarriedOut, Some(blocker)) if field == "/cluster_profile/scope" => {
+                blocker.message.contains("not found in the project scope")
             }
-            (Edit::CarriedOut, Err(error)) if field == "/features/backup_policy/location" => error
-                .message()
-                .contains(r#"backup location "another" not found"#),
-            (Edit::CarriedOut, Err(error))
+            (Edit::CarriedOut, Some(blocker)) if field == "/features/backup_policy/location" => {
+                blocker
+                    .message
+                    .contains(r#"backup location "another" not found"#)
+            }
+            (Edit::CarriedOut, Some(blocker))
                 if field.ends_with("/arch") || field.ends_with("/on_vm_hosts") =>
             {
-                error.code() == "E_CAPACITY"
+                blocker.code == "E_CAPACITY"
             }
-            (Edit::CarriedOut, Ok(preview)) => {
-                let mut changes = preview.changes.iter();
-                let replaces = changes.any(Change::replaces_nodes);
-                !preview.changes.is_empty()
+            (Edit::CarriedOut, None) => {
+                let replaces = outcome.changes.iter().any(Change::replaces_nodes);
+                !outcome.changes.is_empty()
                     && replaces_nodes(&field).is_none_or(|it| it == replaces)
             }
-            (Edit::Refused(_), Err(error)) => error
-                .details()
-                .and_then(|details| details["problems"].as_array())
-                .is_some_and(|problems| {
-                    problems
-                        .iter()
-                        .any(|problem| names(&problem["path"]) && !problem["hint"].is_null())
-                }),
-            (Edit::OnlyRead(_), Err(error)) => field == "/name" && error.code() == "NOT_FOUND",
-            (Edit::OnlyRead(_), Ok(preview)) => {
-                preview.changes.is_empty()
-                    && preview
-                        .warnings
-                        .iter()
-                        .any(|warning| names(&json!(warning.path)))
+            (Edit::Refused(_), Some(_)) => {
+                let mut blockers = outcome.blockers.iter();
+                blockers.any(|blocker| names(blocker) && !blocker.hint.is_empty())
+            }
+            (Edit::OnlyRead(_), _) if field == "/name" => outcome.is_new,
+            (Edit::OnlyRead(_), None) => {
+                outcome.changes.is_empty() && outcome.warnings.iter().any(names)
             }
             _ => false,
         };
         if !is_right {
-            wrong.push(format!("{field}: {outcome:?}"));
+            wrong.push(format!("{field}: {outcome}"));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
@@ -183,14 +173,14 @@ async fn all_supported_field_changes_converge_in_one_update() {
         }
     }
     let document = parse_cluster(&document);
-    let options = UpdateOptions::new().approve_repave(true);
-    let (updated, events) = run_with_events(fixture.driver.update(&document, &options)).await;
+    let options = ApplyOptions::new().approve_repave(true);
+    let (updated, events) = run_with_events(fixture.driver.apply(&document, &options)).await;
     let updated = updated.unwrap_or_else(|error| {
         let last = &events[events.len().saturating_sub(30)..];
         panic!("{error}\n{last:#?}")
     });
     assert_eq!(updated.changes.len(), 13, "{:?}", updated.changes);
-    let again = fixture.driver.preview_update(&document).await.unwrap();
+    let again = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(again.changes, []);
 }
 
@@ -206,7 +196,7 @@ async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
     let (document, positions) = read_cluster(&text).unwrap();
     let updating = fixture
         .driver
-        .update((&document, &positions), &UpdateOptions::new());
+        .apply((&document, &positions), &ApplyOptions::new());
     let error = run_with_events(updating).await.0.unwrap_err();
     assert_eq!(error.code(), "E_UNSUPPORTED");
     let problems = error.details().unwrap()["problems"].clone();
@@ -245,18 +235,17 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
         .ssh_keys
         .push("ssh-rsa BBBBB second@lab.test".into());
     let profile = document.cluster_profile.as_mut().unwrap();
-    profile.patches.clear();
-    profile.packs[0].values =
-        "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n".into();
+    let values = "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n";
+    profile.packs = vec![lifecycle_core::spec::PackOverride::new("kubernetes").values(values)];
     let fixture = start_palette_with_cluster(&document).await;
     document.ssh_keys.reverse();
     document.ssh_keys[0] = "ssh-rsa BBBBB another@laptop".into();
     let packs = &mut document.cluster_profile.as_mut().unwrap().packs;
-    packs[0].values = format!("# for the lab\n{}", packs[0].values.replace('\n', "\r\n"));
-    let preview = fixture.driver.preview_update(&document).await.unwrap();
+    packs[0].values = Some(format!("# for the lab\n{}", values.replace('\n', "\r\n")));
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(preview.changes, []);
     document.ssh_keys.pop();
-    let preview = fixture.driver.preview_update(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert!(preview.changes[0].replaces_nodes(), "{preview}");
 }
 
@@ -266,10 +255,9 @@ async fn pod_cidr_is_applied_even_if_the_document_overrides_no_pack_values() {
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     let profile = document.cluster_profile.as_mut().unwrap();
     profile.packs.clear();
-    profile.patches.clear();
     document.network.pod_cidr = Some("10.200.0.0/16".parse().unwrap());
     let fixture = start_palette_with_cluster(&document).await;
-    let preview = fixture.driver.preview_update(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(preview.changes, []);
 }
 
@@ -280,7 +268,7 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
     let fixture = start_palette_with_cluster(&document).await;
     document.workers[0].name = "batch".into();
     document.workers[0].size = 1;
-    let updating = fixture.driver.update(&document, &UpdateOptions::new());
+    let updating = fixture.driver.apply(&document, &ApplyOptions::new());
     let (updated, events) = run_with_events(updating).await;
     let updated = updated.unwrap();
     let changes: Vec<String> = updated.changes.iter().map(ToString::to_string).collect();
@@ -306,7 +294,7 @@ async fn node_pool_without_a_maas_resource_pool_can_be_resized() {
     document.workers[0].machines.resource_pool.clear();
     let fixture = start_palette_with_cluster(&document).await;
     document.workers[0].size += 1;
-    let updating = fixture.driver.update(&document, &UpdateOptions::new());
+    let updating = fixture.driver.apply(&document, &ApplyOptions::new());
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
     let described = fixture.driver.describe("edge-lab").await.unwrap();
     assert_eq!(described.workers[0].machines.resource_pool, "");
@@ -320,7 +308,7 @@ async fn pool_whose_min_and_max_equal_its_size_can_be_resized() {
     let fixture = start_palette_with_cluster(&document).await;
     let mut described = fixture.driver.describe("edge-lab").await.unwrap();
     described.workers[0].size += 1;
-    let updating = fixture.driver.update(&described, &UpdateOptions::new());
+    let updating = fixture.driver.apply(&described, &ApplyOptions::new());
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
     let described = fixture.driver.describe("edge-lab").await.unwrap();
     assert_eq!(described.workers[0].max_size, None);
@@ -372,7 +360,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     let labels = &mut document.workers[0].labels;
     labels.insert("lab.test/more".into(), "yes".into());
     let (updated, events) =
-        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
+        run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     assert_eq!(updated.unwrap().changes.len(), 1);
     let is_reported = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size" && problem.hint.contains("`min_size` and `max_size`"));
     assert!(events.iter().any(is_reported), "{events:?}");
@@ -387,7 +375,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     document.workers[0].min_size = Some(1);
     document.workers[0].max_size = Some(2);
     let (updated, events) =
-        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
+        run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     updated.unwrap();
     assert!(!events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
@@ -411,7 +399,7 @@ async fn preview_warns_if_the_backup_policy_cannot_be_read() {
         Fault::new("GET", "*/features/backup", refuse),
     );
     document.features.backup_policy.as_mut().unwrap().ttl_hours = 24;
-    let preview = fixture.driver.preview_update(&document).await.unwrap();
+    let preview = fixture.driver.preview(&document).await.unwrap();
     let reported: Vec<&str> = preview.warnings.iter().map(|w| w.path.as_str()).collect();
     assert_eq!(reported, ["/features/backup_policy"]);
 }

@@ -4,9 +4,12 @@ use std::cell::RefCell;
 use std::time::Duration;
 
 use lifecycle_core::spec::SecretSource;
+use lifecycle_core::spec::{self, tree::Positions};
 use lifecycle_driver::document::{read_checked_gateway, write};
 use lifecycle_driver::gateway::{AnswerKind, GatewayStep, Reply, vendor_installers};
-use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, CheckName, CheckOutcome, EventKind};
+use lifecycle_driver::{
+    APPROVAL_NEEDED, ApplyOptions, CheckName, CheckOutcome, EventKind, GatewayDocument,
+};
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 use testbed::Testbed;
@@ -17,6 +20,13 @@ use crate::support::palette_fixture::{
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::example_cluster;
 use crate::support::virtual_network::palette_builder;
+
+/// Returns a document with line numbers, without validating it.
+fn located(document: &spec::GatewayDocument, positions: &Positions) -> GatewayDocument {
+    let mut located = GatewayDocument::from(document.clone());
+    located.positions = positions.clone();
+    located
+}
 
 /// Records the path of each prompt, and accepts the proposed value unless the test needs another.
 #[tokio::test(start_paused = true)]
@@ -84,10 +94,7 @@ async fn wizard_produces_a_document_that_passes_preflight() {
 
     let mut document = document;
     document.proxy = None;
-    let preflight = fixture
-        .driver
-        .preflight_gateway(&document, &positions)
-        .await;
+    let preflight = fixture.driver.check(&located(&document, &positions)).await;
     assert!(preflight.ok, "{preflight}");
     let clocks = preflight.check(CheckName::Clocks).unwrap();
     assert_eq!(clocks.outcome, CheckOutcome::Passed, "{preflight}");
@@ -122,7 +129,7 @@ proxy:
   no_proxy: [10.244.0.0/16, nowhere.test]
 ";
     let (document, positions) = lifecycle_driver::document::read_gateway(text).unwrap();
-    let preflight = driver.preflight_gateway(&document, &positions).await;
+    let preflight = driver.check(&located(&document, &positions)).await;
     assert!(!preflight.ok);
     let mut found: Vec<(u32, String)> = preflight
         .problems()
@@ -218,7 +225,7 @@ size: 3
 machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
 network: {pod_cidr: 10.245.0.0/16}
 ";
-    let (document, positions, _) = read_checked_gateway(text).unwrap();
+    let (document, _, _) = read_checked_gateway(text).unwrap();
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     // The manifest contains a pairing code, so only its owner may read it, even if the file already exists.
@@ -230,7 +237,13 @@ network: {pod_cidr: 10.245.0.0/16}
     };
     #[cfg(unix)]
     assert_ne!(mode(), 0o600);
-    let install = || fixture.driver.install_gateway(&document, &positions, &file);
+    let install = || {
+        fixture
+            .driver
+            .clone()
+            .gateway_manifest(&file)
+            .apply(&document, &ApplyOptions::new())
+    };
 
     let mut events = Vec::new();
     let mut attempts = 0;
@@ -279,8 +292,13 @@ async fn gateway_scales_up_but_not_down() {
              machines: {{resource_pool: default, min_cpu: {min_cpu}, min_memory_mib: 8192, min_disk_gb: 60}}\n\
              network: {{pod_cidr: 10.245.0.0/16}}\n"
         );
-        let (document, positions, _) = read_checked_gateway(&text).unwrap();
-        fixture.driver.install_gateway(&document, &positions, &file)
+        let (document, _, _) = read_checked_gateway(&text).unwrap();
+        let approved = ApplyOptions::new().approve_repave(true);
+        fixture
+            .driver
+            .clone()
+            .gateway_manifest(&file)
+            .apply(&document, &approved)
     };
     let small = install(1, 4).await.unwrap();
     let nodes = || {
@@ -330,9 +348,13 @@ async fn resumed_installation_adopts_only_the_gateway_registered_by_its_manifest
     let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let install = |name: &str, file: &str| {
-        let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", name)).unwrap();
+        let (document, _, _) = read_checked_gateway(&SMALL.replace("NAME", name)).unwrap();
         let file = folder.path().join(file);
-        fixture.driver.install_gateway(&document, &positions, file)
+        fixture
+            .driver
+            .clone()
+            .gateway_manifest(file)
+            .apply(&document, &ApplyOptions::new())
     };
     let uid = |file: &str| {
         let text = std::fs::read_to_string(folder.path().join(file)).unwrap();
@@ -390,9 +412,13 @@ async fn concurrent_installations_each_configure_their_own_gateway() {
             let driver =
                 driver_with_keys(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
             let text = SMALL.replace("NAME", name);
-            let (document, positions, _) = read_checked_gateway(&text).unwrap();
+            let (document, _, _) = read_checked_gateway(&text).unwrap();
             let file = folder.path().join(name);
-            let installed = driver.install_gateway(&document, &positions, &file).await;
+            let installed = driver
+                .clone()
+                .gateway_manifest(&file)
+                .apply(&document, &ApplyOptions::new())
+                .await;
             let manifest = std::fs::read_to_string(file).unwrap();
             let own = format!("overlordUid: {}\n", installed.unwrap().uid);
             assert!(manifest.contains(&own), "{name}, {seed}: {own}{manifest}");
@@ -412,10 +438,13 @@ async fn concurrent_installations_of_one_document_create_one_gateway() {
             testbed.clock().sleep(Duration::from_secs(after_s)).await;
             let driver =
                 driver_with_keys(&testbed, testbed.maas_api_key(), &testbed.palette_api_key());
-            let (document, positions, _) =
-                read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
+            let (document, _, _) = read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
             let file = folder.path().join(who);
-            let installed = driver.install_gateway(&document, &positions, &file).await;
+            let installed = driver
+                .clone()
+                .gateway_manifest(&file)
+                .apply(&document, &ApplyOptions::new())
+                .await;
             installed.unwrap_or_else(|error| panic!("{who}, {seed}: {error}"))
         };
         let (one, other) = tokio::join!(install("one", 0), install("other", 20 * seed));
@@ -453,8 +482,14 @@ async fn installation_fails_while_it_cannot_tell_which_registered_gateway_is_its
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("gateway.yaml");
     std::fs::write(&file, "kind: Namespace\n").unwrap();
-    let (document, positions, _) = read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
-    let install = || fixture.driver.install_gateway(&document, &positions, &file);
+    let (document, _, _) = read_checked_gateway(&SMALL.replace("NAME", "edge")).unwrap();
+    let install = || {
+        fixture
+            .driver
+            .clone()
+            .gateway_manifest(&file)
+            .apply(&document, &ApplyOptions::new())
+    };
     let error = install().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
     let all = palette.gateways().list().await.unwrap();
@@ -472,10 +507,12 @@ async fn gateway_node_replacement_requires_approval() {
     let file = folder.path().join("gateway.yaml");
     let apply = |min_cpu: &str, options: ApplyOptions| {
         let text = SMALL.replace("NAME", "edge").replace("min_cpu: 4", min_cpu);
-        let (document, positions, _) = read_checked_gateway(&text).unwrap();
+        let (document, _, _) = read_checked_gateway(&text).unwrap();
         fixture
             .driver
-            .apply_gateway(&document, &positions, &file, &options)
+            .clone()
+            .gateway_manifest(&file)
+            .apply(&document, &options)
     };
     apply("min_cpu: 4", ApplyOptions::new()).await.unwrap();
     let sent = write_summaries(&fixture.testbed);
@@ -535,36 +572,37 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
             "/palette/url",
         ),
     ] {
-        let found = fixture
-            .driver
-            .preflight_gateway(&document, &positions)
-            .await;
+        let found = fixture.driver.check(&located(&document, &positions)).await;
         let mut errors = found.problems().filter(|problem| problem.is_error());
         let is_named = errors.any(|problem| problem.path == place);
         assert!(is_named, "{place}: {found}");
-        let preview = fixture.driver.preview_gateway(&document, &positions).await;
+        let preview = fixture
+            .driver
+            .preview(&located(&document, &positions))
+            .await;
         assert!(!preview.unwrap().feasible);
         let install = fixture
             .driver
-            .install_gateway(&document, &positions, path("m.yaml"));
+            .clone()
+            .gateway_manifest(path("m.yaml"))
+            .apply(&document, &ApplyOptions::new());
         install.await.unwrap_err();
     }
     assert_eq!(write_summaries(testbed), sent);
 
     let key_summary = async |palette: &str| {
         let (document, positions) = read(&url, palette, &file("maas"));
-        let found = fixture
-            .driver
-            .preflight_gateway(&document, &positions)
-            .await;
+        let found = fixture.driver.check(&located(&document, &positions)).await;
         found.check(CheckName::PaletteKey).unwrap().summary.clone()
     };
     assert_ne!(key_summary(own).await, key_summary(&file("viewer")).await);
 
-    let (document, positions) = read(&url, &file("palette"), &file("maas"));
+    let (document, _) = read(&url, &file("palette"), &file("maas"));
     let install = fixture
         .driver
-        .install_gateway(&document, &positions, path("m.yaml"));
+        .clone()
+        .gateway_manifest(path("m.yaml"))
+        .apply(&document, &ApplyOptions::new());
     let uid = install.await.unwrap().account_uid;
     let client = palette_client::Client::builder(&url)
         .api_key(testbed.palette_api_key())
@@ -586,7 +624,7 @@ size: 1
 machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
 network: {pod_cidr: 10.245.0.0/16}
 ";
-    let (gateway, positions, _) = read_checked_gateway(text).unwrap();
+    let (gateway, _, _) = read_checked_gateway(text).unwrap();
     let free = || {
         let machines = fixture.testbed.region().machines().into_iter();
         machines.filter(|machine| machine.status == "Ready").count()
@@ -596,7 +634,9 @@ network: {pod_cidr: 10.245.0.0/16}
     let manifest = folder.path().join("gateway.yaml");
     let install = fixture
         .driver
-        .install_gateway(&gateway, &positions, manifest);
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway, &ApplyOptions::new());
     let created = install.await.unwrap().created.to_string();
     assert_eq!(free(), before - 1);
     assert!(
@@ -630,10 +670,12 @@ async fn shortage_in_an_update_plan_points_to_the_gateway_document() {
     let fixture = start_palette().await;
     let folder = tempfile::tempdir().unwrap();
     let text = SMALL.replace("NAME", "edge");
-    let (document, positions, _) = read_checked_gateway(&text).unwrap();
+    let (document, _, _) = read_checked_gateway(&text).unwrap();
     fixture
         .driver
-        .install_gateway(&document, &positions, folder.path().join("gateway.yaml"))
+        .clone()
+        .gateway_manifest(folder.path().join("gateway.yaml"))
+        .apply(&document, &ApplyOptions::new())
         .await
         .unwrap();
 
@@ -641,7 +683,7 @@ async fn shortage_in_an_update_plan_points_to_the_gateway_document() {
         read_checked_gateway(&text.replace("min_cpu: 4", "min_cpu: 999")).unwrap();
     let plan = fixture
         .driver
-        .preview_gateway(&document, &positions)
+        .preview(&located(&document, &positions))
         .await
         .unwrap();
     let blocker = &plan.blockers[0];

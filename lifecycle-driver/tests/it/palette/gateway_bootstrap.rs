@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use lifecycle_driver::{DocumentSet, PLAN_CHANGED, SetOptions};
+use lifecycle_driver::{ApplyOptions, DocumentSet, PLAN_CHANGED, SetOptions};
 use serde_json::json;
 use tempfile::TempDir;
 use wiremock::MockServer;
@@ -91,17 +91,8 @@ async fn site_is_built_by_one_call_after_a_failed_registration() {
 #[tokio::test]
 async fn only_the_checked_cluster_gets_the_manifest() {
     let site = start().await;
-    let (driver, gateway, positions) = (
-        &site.lab.driver,
-        gateway_with(json!({})),
-        Default::default(),
-    );
-    let plan = driver
-        .preview_gateway(&gateway, &positions)
-        .await
-        .unwrap()
-        .agreement
-        .unwrap();
+    let (driver, gateway) = (&site.lab.driver, gateway_with(json!({})));
+    let plan = driver.preview(&gateway).await.unwrap().agreement.unwrap();
 
     for (contexts, denies_access, expected) in [
         (
@@ -117,7 +108,7 @@ async fn only_the_checked_cluster_gets_the_manifest() {
         let run = driver
             .clone()
             .plan(&plan)
-            .install_gateway(&gateway, &positions, "unused.yaml");
+            .apply(&gateway, &ApplyOptions::new());
         assert_contains(run.await.unwrap_err(), &[expected]);
     }
     assert!(site.cluster.lock().unwrap().objects.is_empty());

@@ -24,7 +24,9 @@ async fn exported_gateway_has_the_installed_settings_and_plans_no_change() {
     }));
     let manifest = folder.path().join("manifest.yaml");
     lab.driver
-        .install_gateway(&written, &Default::default(), manifest)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&written, &ApplyOptions::new())
         .await
         .unwrap();
 

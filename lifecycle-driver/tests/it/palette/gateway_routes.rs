@@ -1,5 +1,6 @@
 //! Gateway changes whose effect in Palette is unknown: the route of a resize, and what a reset does.
 
+use lifecycle_driver::ApplyOptions;
 use std::time::Duration;
 
 use lifecycle_core::spec::GatewayDocument;
@@ -16,7 +17,9 @@ async fn install(rules: Value, fields: Value) -> ProfilesFixture {
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("manifest.yaml");
     lab.driver
-        .install_gateway(&gateway_with(fields), &Default::default(), manifest)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway_with(fields), &ApplyOptions::new())
         .await
         .unwrap();
     lab
@@ -105,7 +108,9 @@ async fn edit_of_the_maas_section_gets_a_warning() {
     let installed = gateway_with(json!({"maas": maas}));
     let manifest = folder.path().join("manifest.yaml");
     lab.driver
-        .install_gateway(&installed, &Default::default(), manifest)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&installed, &ApplyOptions::new())
         .await
         .unwrap();
 

@@ -3,19 +3,22 @@
 use std::time::Duration;
 
 use lifecycle_core::Planner;
-use lifecycle_driver::{ApplyOptions, Created, EventKind, ResourceKind, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, Created, EventKind, Figure, ObservedNode, ResourceKind};
 use maas_client::{CreateTag, UpdateTagNodes};
 use palette_client::RoleOptions;
 use sdk_transport::ErrorKind;
 use testbed::palette::GatewayState;
 use testbed::{Fault, FaultKind};
 
+use crate::support::event_collection::differences_from_plan;
+use crate::support::event_collection::read_events_until;
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
 use crate::support::palette_fixture::{PaletteFixture, driver_with_keys, start_palette};
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
 use crate::support::sample_documents::example_cluster;
+use crate::support::submission::submit;
 use crate::support::virtual_network::palette_builder;
 
 const CLUSTERS: &str = "/v1/spectroclusters/maas";
@@ -38,15 +41,17 @@ async fn create_example_cluster(fixture: &PaletteFixture) {
 #[tokio::test(start_paused = true)]
 async fn create_upgrade_and_delete_leave_no_resources() {
     let fixture = start_palette().await;
-    let (document, positions) = example_cluster();
-    let (cluster, events) = run_with_events(fixture.driver.create(&document, &positions)).await;
+    let (document, _) = example_cluster();
+    let creation = fixture.driver.apply(&document, &ApplyOptions::new());
+    let remainder = creation.remainder_handle();
+    let (cluster, events) = run_with_events(creation).await;
     let cluster = cluster.unwrap();
     assert!(cluster.look.is_running_and_healthy());
     assert_eq!(
         cluster.look.nodes.iter().filter(|node| node.ready).count(),
         5
     );
-    let kinds: Vec<ResourceKind> = cluster
+    let kinds: Vec<ResourceKind> = remainder()
         .created
         .resources()
         .iter()
@@ -99,7 +104,7 @@ async fn create_upgrade_and_delete_leave_no_resources() {
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     next.kubernetes_version = Some("1.33.4".parse().unwrap());
-    let preview = fixture.driver.preview_update(&next).await.unwrap();
+    let preview = fixture.driver.preview(&next).await.unwrap();
     assert_eq!(preview.plan.planner, Planner::ClusterApi);
     assert!(preview.needs_approval, "{preview}");
     assert!(preview.plan.feasible && !preview.plan.alternatives.is_empty());
@@ -118,7 +123,7 @@ async fn create_upgrade_and_delete_leave_no_resources() {
     let (updated, events) = run_with_events(
         fixture
             .driver
-            .update(&next, &UpdateOptions::new().approve_repave(true)),
+            .apply(&next, &ApplyOptions::new().approve_repave(true)),
     )
     .await;
     let updated = updated.unwrap();
@@ -127,17 +132,21 @@ async fn create_upgrade_and_delete_leave_no_resources() {
             |event| matches!(event, EventKind::RepavePending { reasons } if !reasons.is_empty())
         )
     );
-    let observed = &updated.comparison.observed;
-    assert_eq!(observed.new_nodes["edge-lab/workers"], 2);
-    assert_eq!(observed.new_nodes["edge-lab/control-plane"], 3);
+    let is_new = |node: &ObservedNode| cluster.look.nodes.iter().all(|old| old.uid != node.uid);
+    assert!(
+        updated.look.nodes.len() == 5 && updated.look.nodes.iter().all(is_new),
+        "{updated:?}"
+    );
     assert_eq!(
-        observed.min_available["edge-lab/workers"], 2,
+        preview.plan.min_available["edge-lab/workers"], 2,
         "Expand First never goes below the size"
     );
-    assert_eq!(observed.min_available, updated.plan.min_available);
+    let mut differences = differences_from_plan(&events);
+    differences.retain(|it| matches!(it.figure, Figure::MinAvailable | Figure::NewNodes));
+    assert_eq!(differences, []);
     let again = fixture
         .driver
-        .update(&next, &UpdateOptions::new())
+        .apply(&next, &ApplyOptions::new())
         .await
         .unwrap();
     assert_eq!(again.changes, [], "the cluster is as the document says");
@@ -198,8 +207,8 @@ async fn create_request_is_not_repeated_when_its_response_is_lost() {
     let fixture = start_palette().await;
     let _fault = inject_fault(&fixture.testbed, lost_response_fault(CLUSTERS));
     let _fault = inject_fault(&fixture.testbed, lost_response_fault(ACCOUNTS));
-    let (document, positions) = example_cluster();
-    let uid = fixture.driver.submit(&document, &positions).await.unwrap();
+    let (document, _) = example_cluster();
+    let (uid, _) = submit(&fixture.driver, &document).await;
     assert_eq!(
         write_summaries(&fixture.testbed),
         [format!("POST {ACCOUNTS}"), format!("POST {CLUSTERS}")]
@@ -220,8 +229,8 @@ async fn creation_that_cannot_be_confirmed_fails_with_outcome_unknown() {
         &fixture.testbed,
         Fault::new("POST", CLUSTERS, FaultKind::ResetAfterHeaders).times(1),
     );
-    let (document, positions) = example_cluster();
-    let mut operation = fixture.driver.submit(&document, &positions);
+    let (document, _) = example_cluster();
+    let mut operation = fixture.driver.apply(&document, &ApplyOptions::new());
     while operation.next().await.is_some() {}
     let created = operation.created();
     let error = operation.finish().await.unwrap_err();
@@ -258,8 +267,8 @@ async fn rejected_creation_lists_the_resources_already_created() {
         &fixture.testbed,
         Fault::new("POST", CLUSTERS, refuse).times(1),
     );
-    let (document, positions) = example_cluster();
-    let mut operation = fixture.driver.create(&document, &positions);
+    let (document, _) = example_cluster();
+    let mut operation = fixture.driver.apply(&document, &ApplyOptions::new());
     while operation.next().await.is_some() {}
     let created = operation.created();
     let error = operation.finish().await.unwrap_err();
@@ -287,8 +296,8 @@ async fn failed_preflight_prevents_all_writes() {
         .testbed
         .palette()
         .set_gateway_state(GatewayState::Stopped);
-    let (document, positions) = example_cluster();
-    let (result, _) = run_with_events(fixture.driver.create(&document, &positions)).await;
+    let (document, _) = example_cluster();
+    let (result, _) = run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     let error = result.unwrap_err();
     assert_eq!(
         (error.kind(), error.code()),
@@ -298,21 +307,14 @@ async fn failed_preflight_prevents_all_writes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn second_cluster_reuses_the_cloud_account_but_not_the_cluster_name() {
+async fn second_cluster_reuses_the_cloud_account() {
     let fixture = start_palette().await;
-    let (mut document, positions) = example_cluster();
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
-    fixture.driver.submit(&document, &positions).await.unwrap();
-    let error = fixture
-        .driver
-        .submit(&document, &positions)
-        .await
-        .unwrap_err();
-    assert_eq!(error.code(), "E_NAME_TAKEN");
+    submit(&fixture.driver, &document).await;
     document.name = "edge-two".into();
     document.workers[0].size = 1;
-    let (result, events) = run_with_events(fixture.driver.submit(&document, &positions)).await;
-    result.unwrap();
+    let (_, events) = submit(&fixture.driver, &document).await;
     assert!(events.iter().any(
         |event| matches!(event, EventKind::Reused { resource } if resource.name == "maas-lab")
     ));
@@ -326,15 +328,13 @@ async fn second_cluster_reuses_the_cloud_account_but_not_the_cluster_name() {
 #[tokio::test(start_paused = true)]
 async fn concurrent_creations_share_the_new_cloud_account() {
     let fixture = start_palette().await;
-    let (mut one, positions) = example_cluster();
+    let (mut one, _) = example_cluster();
     one.control_plane.size = 1;
     let mut two = one.clone();
     two.name = "edge-two".into();
-    let (one, two) = futures_util::join!(
-        fixture.driver.submit(&one, &positions).finish(),
-        fixture.driver.submit(&two, &positions).finish()
-    );
-    assert_ne!(one.unwrap(), two.unwrap());
+    let (one, two) =
+        futures_util::join!(submit(&fixture.driver, &one), submit(&fixture.driver, &two));
+    assert_ne!(one.0, two.0);
 }
 
 #[tokio::test(start_paused = true)]
@@ -363,8 +363,8 @@ async fn creation_survives_transient_polling_errors() {
 #[tokio::test(start_paused = true)]
 async fn provisioning_cluster_can_be_aborted_but_not_deleted() {
     let fixture = start_palette().await;
-    let (document, positions) = example_cluster();
-    fixture.driver.submit(&document, &positions).await.unwrap();
+    let (document, _) = example_cluster();
+    submit(&fixture.driver, &document).await;
     let error = fixture.driver.delete("edge-lab").await.unwrap_err();
     assert_eq!(error.code(), "E_DELETE_NOT_PROVISIONED");
     let error = fixture
@@ -426,16 +426,18 @@ async fn force_delete_of_a_cluster_stuck_for_fifteen_minutes_lists_unreleased_ma
 #[tokio::test(start_paused = true)]
 async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     let fixture = start_palette().await;
-    let (document, positions) = example_cluster();
-    let cluster = fixture.driver.create(&document, &positions).await.unwrap();
-    let machines: Vec<(String, String)> = cluster
-        .created
+    let (document, _) = example_cluster();
+    let mut creation = fixture.driver.apply(&document, &ApplyOptions::new());
+    while creation.next().await.is_some() {}
+    let created = creation.created();
+    creation.await.unwrap();
+    let machines: Vec<(String, String)> = created
         .resources()
         .iter()
         .filter(|resource| resource.kind == ResourceKind::Machine)
         .map(|resource| (resource.name.clone(), resource.uid.clone().unwrap()))
         .collect();
-    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&created).await.unwrap();
     let listed = |exists: &Created| -> Vec<String> {
         let resources = exists.resources().iter();
         resources
@@ -450,7 +452,7 @@ async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     region
         .annotate(&machines[0].1, [("palette-cluster", "another")])
         .unwrap();
-    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&created).await.unwrap();
     let names = listed(&exists);
     assert!(!names.contains(&machines[0].0), "{exists}");
     assert!(names.contains(&machines[4].0), "{exists}");
@@ -462,25 +464,23 @@ async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     region
         .annotate(&machines[2].1, [("palette-cluster", "another")])
         .unwrap();
-    let exists = fixture.driver.read_back(&cluster.created).await.unwrap();
+    let exists = fixture.driver.read_back(&created).await.unwrap();
     assert!(exists.is_empty(), "{exists}");
 }
 
 #[tokio::test(start_paused = true)]
-async fn update_of_a_missing_or_provisioning_cluster_is_rejected() {
+async fn plan_for_a_provisioning_cluster_says_that_the_update_waits() {
     let fixture = start_palette().await;
-    let error = fixture
-        .driver
-        .preview_update(&example_cluster().0)
-        .await
-        .unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::NotFound);
-    let (document, positions) = example_cluster();
-    fixture.driver.submit(&document, &positions).await.unwrap();
-    let mut next = document.clone();
-    next.workers[0].size = 1;
-    let error = fixture.driver.preview_update(&next).await.unwrap_err();
-    assert_eq!(error.code(), "E_UPDATE_WHILE_PROVISIONING");
+    let (mut document, _) = example_cluster();
+    assert!(fixture.driver.preview(&document).await.unwrap().is_new);
+    submit(&fixture.driver, &document).await;
+    document.workers[0].size = 1;
+    let preview = fixture.driver.preview(&document).await.unwrap();
+    let mut warnings = preview.warnings.iter();
+    assert!(
+        warnings.any(|it| it.code == "E_UPDATE_WHILE_PROVISIONING"),
+        "{preview}"
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -494,7 +494,7 @@ async fn pool_is_resized_in_place() {
         .insert("lab.test/more".into(), "yes".into());
     let updated = fixture
         .driver
-        .update(&document, &UpdateOptions::new())
+        .apply(&document, &ApplyOptions::new())
         .await
         .unwrap();
     assert_eq!(updated.look.pool("workers").count(), 3);
@@ -504,27 +504,27 @@ async fn pool_is_resized_in_place() {
         "{calls:?}"
     );
     document.domain = "example.com".into();
-    let error = fixture.driver.preview_update(&document).await.unwrap_err();
-    assert_eq!(error.code(), "E_UNSUPPORTED");
+    let preview = fixture.driver.preview(&document).await.unwrap();
+    assert_eq!(preview.blockers[0].code, "E_UNSUPPORTED", "{preview}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     let fixture = start_palette().await;
-    let (mut document, positions) = example_cluster();
-    fixture.driver.submit(&document, &positions).await.unwrap();
+    let (mut document, _) = example_cluster();
+    submit(&fixture.driver, &document).await;
     let (resumed, events) =
-        run_with_events(fixture.driver.update(&document, &UpdateOptions::new())).await;
+        run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     let resumed = resumed.unwrap();
     assert!(resumed.look.is_running_and_healthy() && resumed.changes.is_empty());
     assert!(events.len() > 10, "the rest of the creation is reported");
 
     document.workers[0].size = 3;
-    let mut update = fixture.driver.update(&document, &UpdateOptions::new());
+    let mut update = fixture.driver.apply(&document, &ApplyOptions::new());
     while !matches!(&update.next().await.unwrap().kind, EventKind::Node { state, .. } if state != "Running")
     {
     }
-    let remainder = update.left();
+    let remainder = update.remainder();
     drop(update);
     let machines = remainder.created.resources();
     assert_eq!(
@@ -535,12 +535,12 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     assert!(
         remainder
             .to_string()
-            .contains("`update` with the same document"),
+            .contains("`apply` with the same document"),
         "{remainder}"
     );
     let resumed = fixture
         .driver
-        .update(&document, &UpdateOptions::new())
+        .apply(&document, &ApplyOptions::new())
         .await
         .unwrap();
     assert_eq!(count_ready_nodes(&resumed.look, "workers"), 3);
@@ -549,7 +549,7 @@ async fn interrupted_create_update_and_delete_resume_on_the_next_call() {
     while !matches!(&deletion.next().await.unwrap().kind, EventKind::State { state, .. } if state == "Deleting")
     {
     }
-    let remainder = deletion.left().to_string();
+    let remainder = deletion.remainder().to_string();
     drop(deletion);
     assert!(
         remainder.contains("cloud account maas-lab") && remainder.contains("is still deleting"),
@@ -579,12 +579,12 @@ fn count_ready_nodes(look: &lifecycle_driver::Status, pool: &str) -> usize {
 #[tokio::test(start_paused = true)]
 async fn cancelled_operation_does_not_execute_the_step_it_just_reported() {
     let fixture = start_palette().await;
-    let (document, positions) = example_cluster();
-    let mut creation = fixture.driver.create(&document, &positions);
+    let (document, _) = example_cluster();
+    let mut creation = fixture.driver.apply(&document, &ApplyOptions::new());
     while !matches!(&creation.next().await.unwrap().kind, EventKind::Step { message } if message.starts_with("edge-lab (cluster): creating"))
     {
     }
-    let remainder = creation.left();
+    let remainder = creation.remainder();
     drop(creation);
     assert_eq!(
         write_summaries(&fixture.testbed),
@@ -611,17 +611,16 @@ async fn update_without_a_spare_machine_is_rejected_unless_blockers_are_overridd
     document.workers[0].size = 3;
     document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
     document.kubernetes_version = None;
-    let refused = fixture
-        .driver
-        .update(&document, &UpdateOptions::new())
-        .await;
+    let refused = fixture.driver.apply(&document, &ApplyOptions::new()).await;
     let error = refused.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Refused, "{error}");
     assert!(error.to_string().contains("ignore_blockers"), "{error}");
     assert_eq!(write_summaries(&fixture.testbed).len(), before);
 
-    let options = UpdateOptions::new().despite_blockers(true);
-    let mut update = fixture.driver.update(&document, &options);
+    let options = ApplyOptions::new()
+        .ignore_blockers(true)
+        .wait_for_approval(true);
+    let mut update = fixture.driver.apply(&document, &options);
     while !matches!(
         update.next().await.unwrap().kind,
         EventKind::RepavePending { .. }
@@ -635,8 +634,12 @@ async fn update_without_a_spare_machine_is_rejected_unless_blockers_are_overridd
 async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
     let fixture = start_palette().await;
     fixture.testbed.palette().set_planner(Planner::Engine);
-    let (mut document, positions) = example_cluster();
-    let created = fixture.driver.create(&document, &positions).await.unwrap();
+    let (mut document, _) = example_cluster();
+    let created = fixture
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
     let region = fixture.testbed.region();
     // A machine can return as a different node, so compare node names instead of hostnames.
     let nodes = || {
@@ -648,13 +651,17 @@ async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
     let in_repair = region.machine_named(name).unwrap().system_id;
     let tags = maas_client(&fixture.testbed, fixture.testbed.maas_api_key()).tags();
     tags.create("maintenance", &CreateTag::new()).await.unwrap();
+
+    document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
+    document.kubernetes_version = None;
+    let approved = ApplyOptions::new().approve_repave(true);
+    // A maintenance that begins before the last request would stop the update.
+    let mut update = fixture.driver.apply(&document, &approved);
+    read_events_until(&mut update, "waiting for the update to finish").await;
     let tagged = UpdateTagNodes::new().add([in_repair.as_str()]);
     tags.update_nodes("maintenance", &tagged).await.unwrap();
     region.set_power(&in_repair, false).unwrap();
 
-    document.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
-    document.kubernetes_version = None;
-    let approved = UpdateOptions::new().approve_repave(true);
     let clock = fixture.testbed.clock();
     let repair = async {
         clock.sleep(Duration::from_secs(3 * 3600)).await;
@@ -665,7 +672,6 @@ async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
         region.set_power(&in_repair, true).unwrap();
         (machine, others_left)
     };
-    let update = fixture.driver.update(&document, &approved);
     let (updated, (machine, remainder)) = tokio::join!(update, repair);
     assert_eq!(
         (machine.status.as_str(), machine.power_state.as_str()),
@@ -688,12 +694,20 @@ async fn rolling_update_postpones_replacing_a_machine_in_maintenance() {
 #[tokio::test(start_paused = true)]
 async fn shared_cloud_account_is_deleted_with_the_last_cluster() {
     let fixture = start_palette().await;
-    let (mut document, positions) = example_cluster();
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    fixture.driver.create(&document, &positions).await.unwrap();
+    fixture
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
     document.name = "edge-two".into();
-    fixture.driver.create(&document, &positions).await.unwrap();
+    fixture
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
     assert_eq!(
         fixture.driver.delete("edge-lab").await.unwrap().leftovers,
         []
@@ -714,8 +728,8 @@ async fn shared_cloud_account_is_deleted_with_the_last_cluster() {
 async fn force_delete_requires_an_admin_role() {
     let fixture = start_palette().await;
     let bed = &fixture.testbed;
-    let (document, positions) = example_cluster();
-    fixture.driver.submit(&document, &positions).await.unwrap();
+    let (document, _) = example_cluster();
+    submit(&fixture.driver, &document).await;
     let client = |key: &str| {
         let builder = palette_builder(bed).api_key(key);
         builder.build().unwrap()

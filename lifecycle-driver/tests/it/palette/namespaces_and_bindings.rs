@@ -1,6 +1,6 @@
 //! `namespaces` and `role_bindings`, whose routes replace a whole collection that other people share.
 
-use lifecycle_driver::{ApplyOptions, ClusterFile, PLAN_CHANGED};
+use lifecycle_driver::{ApplyOptions, ClusterDocument, PLAN_CHANGED};
 use serde_json::{Value, json};
 
 use crate::support::field_edits::{example_namespaces, example_role_bindings};
@@ -287,6 +287,6 @@ async fn binding_with_an_empty_namespace_is_not_granted_everywhere() {
     let mut lab = ProfilesFixture::start().await;
     lab.fields["role_bindings"] = viewers(&["sales"]);
     lab.fields["role_bindings"][0]["namespace"] = Value::Null;
-    let error = ClusterFile::parse(&lab.fields.to_string(), "cluster.yaml").unwrap_err();
+    let error = ClusterDocument::parse(&lab.fields.to_string(), "cluster.yaml").unwrap_err();
     assert_contains(error, &["has a `namespace` without a value"]);
 }

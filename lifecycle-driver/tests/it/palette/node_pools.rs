@@ -2,8 +2,9 @@
 
 use lifecycle_core::spec::WorkerPoolDocument;
 use lifecycle_driver::document::read_checked_cluster;
-use lifecycle_driver::{ApplyOptions, EventKind, PLAN_CHANGED, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, EventKind, PLAN_CHANGED};
 
+use crate::support::event_collection::differences_from_plan;
 use crate::support::event_collection::run_with_events;
 use crate::support::palette_fixture::start_palette_with_cluster;
 use crate::support::request_history::write_summaries;
@@ -14,7 +15,7 @@ async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     let fixture = start_palette_with_cluster(&document).await;
-    let same = fixture.driver.update(&document, &UpdateOptions::new());
+    let same = fixture.driver.apply(&document, &ApplyOptions::new());
     let look = same.await.unwrap().look;
     let nodes: Vec<String> = look.pool("workers").map(|node| node.name.clone()).collect();
     for (going, staying) in [(&nodes[0], &nodes[1]), (&nodes[1], &nodes[0])] {
@@ -27,7 +28,7 @@ async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
         assert!(text.contains(&format!("remove {going}")), "{text}");
         assert_eq!(preview.warnings, []);
         if going == &nodes[1] {
-            let updated = fixture.driver.update(&smaller, &UpdateOptions::new());
+            let updated = fixture.driver.apply(&smaller, &ApplyOptions::new());
             let look = updated.await.unwrap().look;
             let remaining: Vec<&str> = look.pool("workers").map(|node| &*node.name).collect();
             assert_eq!(remaining, [staying]);
@@ -91,30 +92,30 @@ async fn pools_are_updated_in_the_configured_update_order() {
         );
         assert!(!text.contains("pool \"canary\" twice"), "{text}");
     }
-    let approved = UpdateOptions::new().approve_repave(true);
-    let (updated, events) = run_with_events(fixture.driver.update(&next, &approved)).await;
+    let approved = ApplyOptions::new().approve_repave(true);
+    let (updated, events) = run_with_events(fixture.driver.apply(&next, &approved)).await;
     let updated = updated.unwrap();
     assert_eq!(
         rolled_pools(&events),
         ["control-plane", "canary", "workers"]
     );
     assert_eq!(updated.changes.len(), 1, "{:?}", updated.changes);
-    assert_eq!(updated.comparison.differences, []);
+    assert_eq!(differences_from_plan(&events), []);
     assert_eq!(fixture.driver.preview(&next).await.unwrap().changes, []);
 
     // If the update is interrupted after the first pool, the next run keeps the order.
     let mut newest = next.clone();
     let packs = &mut newest.cluster_profile.as_mut().unwrap().packs;
-    packs[0].values.push_str("more: 1\n");
+    packs[0].values = Some("more: 1\n".into());
     newest.update_order = vec!["workers".into(), "canary".into()];
-    let mut update = fixture.driver.update(&newest, &approved);
+    let mut update = fixture.driver.apply(&newest, &approved);
     while let Some(event) = update.next().await {
         if matches!(&event.kind, EventKind::Node { pool, .. } if pool == "workers") {
             break;
         }
     }
     drop(update);
-    let (updated, events) = run_with_events(fixture.driver.update(&newest, &approved)).await;
+    let (updated, events) = run_with_events(fixture.driver.apply(&newest, &approved)).await;
     updated.unwrap();
     assert_eq!(rolled_pools(&events), ["workers", "canary"]);
     assert_eq!(fixture.driver.preview(&newest).await.unwrap().changes, []);

@@ -1,6 +1,6 @@
 //! Fields and routes that Palette may omit, and checks that the user can override.
 
-use lifecycle_driver::{ApplyOptions, EventKind, Problem, ProfileFile};
+use lifecycle_driver::{ApplyOptions, EventKind, Problem, ProfileDocument};
 use sdk_transport::ErrorKind;
 use serde_json::json;
 
@@ -119,7 +119,7 @@ async fn ignoring_blockers_overrides_validation_but_not_the_need_for_approval() 
     lab.set_rules(json!({"validation_rejects_clusters": true}));
     lab.assert_refused("`ignore_blockers`").await;
 
-    let options = ApplyOptions::new().despite_blockers(true);
+    let options = ApplyOptions::new().ignore_blockers(true);
     lab.driver.apply(&lab.document(), &options).await.unwrap();
 
     lab.fields["cluster_profile"]["version"] = json!("1.1.0");
@@ -159,7 +159,7 @@ async fn only_a_new_pool_without_zones_gets_a_warning() {
 async fn value_that_palette_rewrites_in_a_profile_hides_no_later_edit() {
     let lab = ProfilesFixture::start().await;
     lab.set_rules(json!({"rewrites_pack_values": true}));
-    let profile = ProfileFile::parse(
+    let profile = ProfileDocument::parse(
         include_str!("../../../../examples/profile.yaml"),
         "profile.yaml",
     )

@@ -1,6 +1,6 @@
 //! Lists, presets and values files in cluster documents, and Palette's validation of packs.
 
-use lifecycle_driver::{ApplyOptions, ClusterFile, ProfileFile};
+use lifecycle_driver::{ApplyOptions, ClusterDocument, ProfileDocument};
 use serde_json::json;
 
 use crate::support::profiles_fixture::{
@@ -71,7 +71,7 @@ async fn values_file_and_typed_numbers_reach_palette() {
     std::fs::write(folder.path().join("cluster.yaml"), text).unwrap();
     std::fs::write(folder.path().join("prod.yaml"), "mtu: 9000\n").unwrap();
 
-    let cluster = ClusterFile::read(folder.path().join("cluster.yaml")).unwrap();
+    let cluster = ClusterDocument::read(folder.path().join("cluster.yaml")).unwrap();
     lab.driver
         .apply(&cluster, &ApplyOptions::new())
         .await
@@ -140,7 +140,7 @@ async fn rejection_by_palette_blocks_and_an_unavailable_route_warns() {
     .await;
     lab.fields["addon_profiles"] = json!([{"name": "monitoring"}]);
     let text = "{name: web, version: 1.0.0, type: add-on, packs: [{name: k8s-dashboard, version: 7.13.0}]}";
-    let profile = ProfileFile::parse(text, "web.yaml").unwrap();
+    let profile = ProfileDocument::parse(text, "web.yaml").unwrap();
 
     lab.set_rules(json!({"has_pack_constraints": true}));
     lab.assert_refused("at least 8 CPU cores").await;

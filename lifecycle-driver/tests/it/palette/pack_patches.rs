@@ -3,7 +3,7 @@
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::any::offline_preview::OfflinePreview;
 use lifecycle_driver::document::write;
-use lifecycle_driver::{ApplyOptions, ClusterFile};
+use lifecycle_driver::{ApplyOptions, ClusterDocument};
 use serde_json::{Value, json};
 
 use crate::support::profiles_fixture::{ProfilesFixture, RANGES, assert_contains};
@@ -63,7 +63,7 @@ async fn both_forms_of_describe_send_no_write() {
         (lab.driver.describe_with_patches("shop").await, packs),
     ] {
         lab.fields = json!(
-            ClusterFile::parse(&write(&described.unwrap()).unwrap(), "shop.yaml")
+            ClusterDocument::parse(&write(&described.unwrap()).unwrap(), "shop.yaml")
                 .unwrap()
                 .document
         );
@@ -162,7 +162,7 @@ fn malformed_patch_is_rejected_at_its_line() {
             "name: shop\ncluster_profile:\n  name: base\n  packs:\n    - name: cni\n      patch: {patch}\n"
         );
         assert_contains(
-            ClusterFile::parse(&text, "shop.yaml").unwrap_err(),
+            ClusterDocument::parse(&text, "shop.yaml").unwrap_err(),
             &["shop.yaml:6:", message],
         );
     }

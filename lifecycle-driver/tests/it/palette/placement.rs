@@ -153,7 +153,9 @@ async fn install(driver: &Driver, gateway: &GatewayDocument) -> Result<Installed
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("manifest.yaml");
     driver
-        .install_gateway(gateway, &Default::default(), manifest)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(gateway, &ApplyOptions::new())
         .await
 }
 

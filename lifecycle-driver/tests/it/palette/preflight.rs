@@ -29,7 +29,7 @@ fn example_line_number(needle: &str) -> u32 {
 async fn example_cluster_passes_preflight_without_any_write_request() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     assert!(preflight.ok && preflight.is_ok(), "{preflight}");
     for check in &preflight.checks {
         assert_eq!(check.outcome, CheckOutcome::Passed, "{preflight}");
@@ -133,7 +133,7 @@ async fn preflight_problems_have_an_error_code_a_field_path_and_a_line_number() 
         ),
     ] {
         let (document, positions) = example_cluster_with(from, to);
-        let preflight = fixture.driver.preflight(&document, &positions).await;
+        let preflight = fixture.driver.check((&document, &positions)).await;
         let found = preflight
             .problems()
             .find(|problem| problem.code == code && problem.path == path)
@@ -159,7 +159,7 @@ async fn capacity_is_counted_per_pool_and_zone() {
         "availability_zones: [default, zone-a]",
         "availability_zones: [zone-b]",
     );
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     assert!(
         preflight.ok,
         "pool-a has 2 fitting machines in zone-b:\n{preflight}"
@@ -169,7 +169,7 @@ async fn capacity_is_counted_per_pool_and_zone() {
         "availability_zones: [zone-b]",
     );
     document.workers[0].size = 7;
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     let problem = only_error(&preflight);
     assert_eq!(
         (problem.code.as_str(), problem.path.as_str()),
@@ -189,7 +189,7 @@ async fn unknown_zones_and_resource_pools_are_reported() {
     let fixture = start_palette().await;
     let (document, positions) =
         example_cluster_with("[default, zone-a, zone-b]", "[default, zone-c]");
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     let problem = preflight
         .problems()
         .find(|problem| problem.code == "E_AZ_UNKNOWN")
@@ -197,7 +197,7 @@ async fn unknown_zones_and_resource_pools_are_reported() {
     assert_eq!(problem.path, "/control_plane/machines/availability_zones/1");
     let (document, positions) =
         example_cluster_with("resource_pool: pool-a", "resource_pool: pool-x");
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     assert!(
         preflight
             .problems()
@@ -214,7 +214,7 @@ async fn stopped_gateway_is_reported_with_its_document_line_number() {
         .palette()
         .set_gateway_state(GatewayState::Stopped);
     let (document, positions) = example_cluster();
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     let problem = only_error(&preflight);
     assert_eq!(problem.code, "E_PCG_UNHEALTHY");
     assert_eq!(
@@ -236,7 +236,7 @@ async fn wrong_api_key_fails_only_the_checks_that_need_it() {
         "abcdefghij:klmnopqrst:wrongsecretwrongsecret",
         &fixture.testbed.palette_api_key(),
     );
-    let preflight = wrong_maas.preflight(&document, &positions).await;
+    let preflight = wrong_maas.check((&document, &positions)).await;
     let problem = only_error(&preflight);
     assert_eq!(problem.code, "UNAUTHORIZED");
     assert!(!preflight.to_string().contains("wrongsecret"));
@@ -255,7 +255,7 @@ async fn wrong_api_key_fails_only_the_checks_that_need_it() {
         fixture.testbed.maas_api_key(),
         "wrong-key-wrong-key-wrong-key",
     );
-    let preflight = wrong_palette.preflight(&document, &positions).await;
+    let preflight = wrong_palette.check((&document, &positions)).await;
     assert_eq!(only_error(&preflight).code, "UNAUTHORIZED");
     assert_eq!(
         preflight.check(CheckName::Machines).unwrap().outcome,
@@ -275,7 +275,7 @@ async fn slow_maas_response_does_not_fail_preflight() {
         ),
     );
     let (document, positions) = example_cluster();
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     assert!(preflight.ok, "{preflight}");
 }
 
@@ -283,7 +283,7 @@ async fn slow_maas_response_does_not_fail_preflight() {
 async fn os_image_that_differs_from_the_cluster_profile_causes_a_warning() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster_with("image: ubuntu/jammy", "image: ubuntu/noble");
-    let preflight = fixture.driver.preflight(&document, &positions).await;
+    let preflight = fixture.driver.check((&document, &positions)).await;
     let found = preflight
         .check(CheckName::ClusterProfile)
         .and_then(|check| check.problems.first())

@@ -2,16 +2,16 @@
 
 use lifecycle_core::spec::{ProfileScope, ProfileType, VariableDefinition};
 use lifecycle_driver::document::write;
-use lifecycle_driver::{PLAN_CHANGED, ProfileFile};
+use lifecycle_driver::{PLAN_CHANGED, ProfileDocument};
 use serde_json::json;
 
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
 use crate::support::request_history::write_summaries;
 
-type Edit = fn(&mut ProfileFile);
+type Edit = fn(&mut ProfileDocument);
 
-fn example() -> ProfileFile {
-    ProfileFile::parse(
+fn example() -> ProfileDocument {
+    ProfileDocument::parse(
         include_str!("../../../../examples/profile.yaml"),
         "profile.yaml",
     )
@@ -19,13 +19,13 @@ fn example() -> ProfileFile {
 }
 
 /// Checks that neither the document nor the output of `describe` causes a write.
-async fn assert_published(lab: &ProfilesFixture, profile: &ProfileFile) {
+async fn assert_published(lab: &ProfilesFixture, profile: &ProfileDocument) {
     lab.testbed.history().clear();
     let described = write(&lab.driver.describe_profile(profile).await.unwrap().document).unwrap();
     assert!(!described.contains("hunter2"));
     for document in [
         profile,
-        &ProfileFile::parse(&described, "described.yaml").unwrap(),
+        &ProfileDocument::parse(&described, "described.yaml").unwrap(),
     ] {
         assert_contains(
             lab.driver.apply_profile(document).await.unwrap(),
@@ -267,7 +267,7 @@ async fn export_with_unknown_packs_is_imported_and_described() {
 }
 
 /// Publishes the example with some more overrides, and creates a cluster that uses it.
-async fn profile_in_use(rules: serde_json::Value) -> (ProfilesFixture, ProfileFile) {
+async fn profile_in_use(rules: serde_json::Value) -> (ProfilesFixture, ProfileDocument) {
     let (mut lab, mut profile) = (ProfilesFixture::start().await, example());
     lab.set_rules(rules);
     profile.packs[3].patch =
@@ -449,7 +449,7 @@ async fn every_field_of_the_model_reaches_the_next_version() {
     };
     let text = write(&lab.driver.describe_profile("disks").await.unwrap().document).unwrap();
     assert_contains(&text, &["Large"]);
-    let mut profile = ProfileFile::parse(&text, "disks.yaml").unwrap();
+    let mut profile = ProfileDocument::parse(&text, "disks.yaml").unwrap();
     for version in ["1.1.0", "1.2.0"] {
         profile.document.version = version.to_owned();
         lab.driver.apply_profile(&profile).await.unwrap();

@@ -1,5 +1,6 @@
 //! Accepting the update of a profile keeps the overrides of clusters and gateways.
 
+use lifecycle_driver::ApplyOptions;
 use palette_client::{ClusterProfileTemplate, PackUpdatesOptions};
 use serde_json::{Value, json};
 
@@ -100,11 +101,9 @@ async fn gateway_upgrade_keeps_its_ranges_and_its_proxy() {
         let gateway =
             gateway_with(json!({"network": {"pod_cidr": "10.201.0.0/16"}, "proxy": proxy}));
         lab.driver
-            .install_gateway(
-                &gateway,
-                &Default::default(),
-                folder.path().join("manifest.yaml"),
-            )
+            .clone()
+            .gateway_manifest(folder.path().join("manifest.yaml"))
+            .apply(&gateway, &ApplyOptions::new())
             .await
             .unwrap();
         lab.testbed.palette().offer_gateway_upgrade();

@@ -112,11 +112,10 @@ async fn sole_project_of_a_tenant_is_used_by_default() {
 async fn creation_requires_a_project_if_there_are_several() {
     let PaletteFixture { testbed, .. } = start_palette().await;
     create_second_project(&testbed).await;
-    let (document, positions) = example_cluster();
+    let (document, _) = example_cluster();
     let nameless = driver_for_project(&testbed, None);
     let sent = write_summaries(&testbed);
     let errors = [
-        nameless.create(&document, &positions).await.unwrap_err(),
         nameless
             .apply(&document, &ApplyOptions::new())
             .await
@@ -139,20 +138,17 @@ async fn creation_requires_a_project_if_there_are_several() {
     assert!(preview.unwrap().feasible);
 }
 
-/// Earlier releases created clusters in the tenant scope if no project was named.
 #[tokio::test(start_paused = true)]
 async fn tenant_scoped_cluster_is_found_from_any_project() {
     let PaletteFixture { testbed, .. } = start_palette().await;
     let uid = create_tenant_cluster(&testbed).await;
 
-    let (document, positions) = example_cluster();
+    let (document, _) = example_cluster();
     for project in [None, Some("Default")] {
         let driver = driver_for_project(&testbed, project);
         let preview = driver.preview(&document).await.unwrap();
         assert!(!preview.is_new, "{preview}");
         assert!(preview.to_string().contains("tenant scope"), "{preview}");
-        let error = driver.create(&document, &positions).await.unwrap_err();
-        assert_eq!(error.code(), "E_NAME_TAKEN", "{error}");
         assert_eq!(driver.status("edge-lab").await.unwrap().nodes.len(), 1);
     }
     let named = driver_for_project(&testbed, Some("Default"));

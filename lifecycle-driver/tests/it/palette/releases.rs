@@ -287,7 +287,9 @@ async fn time_out_gateway_deletion(lab: &ProfilesFixture) -> String {
     let (gateway, manifest) = (gateway_with(json!({})), folder.path().join("manifest.yaml"));
     let installed = lab
         .driver
-        .install_gateway(&gateway, &Default::default(), manifest);
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway, &ApplyOptions::new());
     installed.await.unwrap();
     let status = lab.driver.gateway_status("north").await.unwrap();
     let stuck = status.nodes[0].name.clone();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, PLAN_CHANGED, UpdateOptions};
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, PLAN_CHANGED};
 use serde_json::{Value, json};
 use testbed::Testbed;
 
@@ -75,9 +75,9 @@ async fn node_replacement_requires_approval() {
     assert_eq!(write_summaries(&fixture.testbed), sent);
     assert_eq!(node_uids(&fixture).await, before);
 
-    // `update` needs no approval, but lists the affected nodes before it sends anything.
-    let (updated, events) =
-        run_with_events(fixture.driver.update(&with_key, &UpdateOptions::new())).await;
+    // An approved run lists the affected nodes before it sends anything.
+    let approved = ApplyOptions::new().approve_repave(true);
+    let (updated, events) = run_with_events(fixture.driver.apply(&with_key, &approved)).await;
     updated.unwrap();
     let position = |text: &str| {
         let has_text = |event: &EventKind| event.to_string().contains(text);
@@ -85,16 +85,12 @@ async fn node_replacement_requires_approval() {
     };
     assert!(position("edge-lab: replacing 2 nodes (") < position("updating SSH keys"));
     assert!(node_uids(&fixture).await.is_disjoint(&before));
-    let approved = ApplyOptions::new().approve_repave(true);
     let before = node_uids(&fixture).await;
     fixture.driver.apply(&document, &approved).await.unwrap();
     assert!(node_uids(&fixture).await.is_disjoint(&before));
 
     // An approval is used once: repeating the change later needs a new one.
-    let updated = fixture
-        .driver
-        .update(&with_key, &UpdateOptions::new())
-        .await;
+    let updated = fixture.driver.apply(&with_key, &approved).await;
     updated.unwrap();
     let preview = fixture.driver.preview(&document).await.unwrap();
     assert!(preview.needs_approval, "{preview}");

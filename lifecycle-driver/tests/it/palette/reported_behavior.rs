@@ -170,30 +170,23 @@ async fn merged_or_dropped_annotations_cause_no_further_writes() {
 #[tokio::test]
 async fn gateway_gets_its_proxy_or_is_not_installed() {
     let (lab, folder) = (ProfilesFixture::start().await, tempfile::tempdir().unwrap());
-    let (url, positions) = ("http://proxy.test:3128", &Default::default());
+    let url = "http://proxy.test:3128";
     let gateway = gateway_with(
         json!({"proxy": {"http_proxy": url, "https_proxy": url, "no_proxy": ["lab.test", "10.0.0.0/8"], "user": "me", "password": {"env": "TOKEN"}}}),
     );
     let install = || {
         environment().during(async {
             lab.driver
-                .install_gateway(&gateway, positions, folder.path().join("manifest.yaml"))
+                .clone()
+                .gateway_manifest(folder.path().join("manifest.yaml"))
+                .apply(&gateway, &ApplyOptions::new())
                 .await
         })
     };
     lab.set_rules(json!({"gateways_have_proxy_values": false}));
     let problems = ["cannot set `proxy`", "cannot read `proxy.password`"];
-    assert_contains(
-        lab.driver.preflight_gateway(&gateway, positions).await,
-        &problems,
-    );
-    assert_contains(
-        lab.driver
-            .preview_gateway(&gateway, positions)
-            .await
-            .unwrap(),
-        &problems,
-    );
+    assert_contains(lab.driver.check(&gateway).await, &problems);
+    assert_contains(lab.driver.preview(&gateway).await.unwrap(), &problems);
     assert_contains(install().await.unwrap_err(), &problems[..1]);
     assert_eq!(write_summaries(&lab.testbed), [""; 0]);
 
@@ -203,14 +196,7 @@ async fn gateway_gets_its_proxy_or_is_not_installed() {
         lab.pack_values("north", "ubuntu-maas"),
         &["http://me:p%40ss%20word@proxy.test:3128"],
     );
-    assert_eq!(
-        lab.driver
-            .preview_gateway(&gateway, positions)
-            .await
-            .unwrap()
-            .warnings,
-        []
-    );
+    assert_eq!(lab.driver.preview(&gateway).await.unwrap().warnings, []);
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
-//! The hint after an interruption names the interrupted call, and never one that needs less approval.
+//! The hint after an interruption names the interrupted call.
 
-use lifecycle_driver::{ApplyOptions, Operation, UpdateOptions};
+use lifecycle_driver::{ApplyOptions, Operation};
 use serde_json::json;
 
 use crate::support::event_collection::pause_at_event;
@@ -31,11 +31,6 @@ async fn hint_for_a_cluster_names_the_interrupted_call() {
     assert_contains(
         interrupt(lab.driver.apply(&lab.document(), &options)).await,
         &["`apply`"],
-    );
-    lab.fields["workers"][0]["size"] = 3.into();
-    assert_contains(
-        interrupt(lab.driver.update(&lab.document(), &UpdateOptions::new())).await,
-        &["`update`"],
     );
     assert_contains(interrupt(lab.driver.delete("shop")).await, &["`delete`"]);
 }

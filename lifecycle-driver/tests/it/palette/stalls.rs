@@ -89,8 +89,10 @@ async fn gateway_installation_names_the_missing_registration() {
     lab.set_rules(json!({"applies_manifests": false}));
     let folder = tempfile::tempdir().unwrap();
     let manifest = folder.path().join("manifest.yaml");
-    let installation =
-        impatient(&lab).install_gateway(&gateway_with(json!({})), &Default::default(), manifest);
+    let installation = impatient(&lab)
+        .clone()
+        .gateway_manifest(manifest)
+        .apply(&gateway_with(json!({})), &ApplyOptions::new());
     assert_stalls(
         installation,
         &["no progress for 15 minutes", "kubectl apply"],
@@ -105,7 +107,7 @@ async fn stalled_replacement_stays_unfinished_until_it_is_reverted() {
     let original = lab.document();
     let options = ApplyOptions::new()
         .approve_repave(true)
-        .despite_blockers(true);
+        .ignore_blockers(true);
     lab.fields["workers"][0]["machines"]["min_cpu"] = json!(400);
     for _ in 0..2 {
         assert_stalls(

@@ -12,6 +12,7 @@ use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
 use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
+use crate::support::submission::submit;
 
 /// The cluster is created within the timeout, but its agent never picks up the change.
 #[tokio::test]
@@ -19,10 +20,10 @@ async fn wait_for_an_unresponsive_cluster_agent_counts_toward_the_overall_timeou
     let testbed = testbed_builder().start().await.unwrap();
     let limit = Duration::from_secs(1800);
     let driver = palette_driver(&testbed).watch(watch_options().timeout(limit));
-    let (mut cluster, positions) = example_cluster();
+    let (mut cluster, _) = example_cluster();
     cluster.control_plane.size = 1;
     cluster.workers[0].size = 1;
-    driver.submit(&cluster, &positions).await.unwrap();
+    submit(&driver, &cluster).await;
 
     let trouble = FaultKind::Trouble {
         trouble: Trouble::SilentAgent,
@@ -31,11 +32,9 @@ async fn wait_for_an_unresponsive_cluster_agent_counts_toward_the_overall_timeou
     let fault = Fault::new("PATCH", "/v1/spectroclusters/*/profiles", trouble);
     let _fault = inject_fault(&testbed, fault);
     let profile = cluster.cluster_profile.as_mut().unwrap();
-    profile.packs.push(PackOverride {
-        name: "cni-calico".to_owned(),
-        tag: None,
-        values: "pack:\n  namespace: kube-system\nmanifests: {}\n".to_owned(),
-    });
+    profile.packs.push(
+        PackOverride::new("cni-calico").values("pack:\n  namespace: kube-system\nmanifests: {}\n"),
+    );
     let began = testbed.clock().now();
     let (applied, events) = run_with_events(driver.apply(&cluster, &ApplyOptions::new())).await;
     let error = applied.unwrap_err();

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::spec::{ClusterDocument, PackOverride};
 use lifecycle_driver::document::read_checked_gateway;
 use lifecycle_driver::{
-    ApplyOptions, CheckName, EventKind, Figure, ResourceKind, UpdateOptions, UpdatedCluster,
+    AppliedCluster, ApplyOptions, CheckName, Difference, EventKind, Figure, ResourceKind,
 };
 use maas_client::CreateDnsResource;
 use palette_client::{ApplyAction, ClusterFilter, VariableOptions, VariablesOptions};
@@ -15,6 +15,7 @@ use serde_json::json;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
+use crate::support::event_collection::differences_from_plan;
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
 use crate::support::palette_fixture::{
@@ -61,8 +62,8 @@ async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
     let fixture = start_palette_with_cluster(&document).await;
     fixture.driver.delete("edge-lab").await.unwrap();
     let inside = fixture.testbed.palette().add_virtual_cluster("edge-lab");
-    let refusal = fixture.driver.preview_update(&document).await.unwrap_err();
-    assert_eq!(refusal.kind(), ErrorKind::NotFound, "{refusal}");
+    let preview = fixture.driver.preview(&document).await.unwrap();
+    assert!(preview.is_new, "{preview}");
 
     let clusters = external_client(&fixture).clusters();
     let names = |nested| ClusterFilter::new().name("edge-lab").nested(nested);
@@ -85,29 +86,27 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
     assert!(preview.feasible && preview.needs_approval, "{preview}");
 
     let before = write_summaries(&fixture.testbed).len();
-    let approved = UpdateOptions::new().approve_repave(true);
-    let updated = fixture.driver.update(&next, &approved).await.unwrap();
+    let approved = ApplyOptions::new().approve_repave(true);
+    let update = Update::run(&fixture, &next).await;
     assert_eq!(
         written_endpoints(&fixture, before),
         ["metadata", "workers", "profiles", "approve", "metadata"],
         "the pool first, between the start and the end of the rollout's record"
     );
-    let new_nodes = &updated.comparison.observed.new_nodes;
-    assert_eq!(new_nodes.get("edge-lab/workers"), None, "{new_nodes:?}");
-    assert_eq!(new_nodes["edge-lab/control-plane"], 3);
+    assert_eq!(update.count_new_nodes(), [3, 0]);
 
     let mut later = next.clone();
     later.workers[0].skip_update = false;
     let preview = fixture.driver.preview(&later).await.unwrap();
     assert_eq!(preview.replaces.len(), 2, "the workers: {preview}");
     assert!(preview.changes[0].replaces_nodes(), "{preview}");
-    let old = pool_node_uids(&updated.look, "workers");
-    let caught_up = fixture.driver.update(&later, &approved).await.unwrap();
+    let old = pool_node_uids(&update.applied.look, "workers");
+    let caught_up = fixture.driver.apply(&later, &approved).await.unwrap();
     assert!(pool_node_uids(&caught_up.look, "workers").is_disjoint(&old));
 
     // With no update to catch up on, the nodes stay and the driver does not wait for replacements.
-    let back = fixture.driver.update(&next, &approved).await.unwrap();
-    let again = fixture.driver.update(&later, &approved).await.unwrap();
+    let back = fixture.driver.apply(&next, &approved).await.unwrap();
+    let again = fixture.driver.apply(&later, &approved).await.unwrap();
     assert_eq!(
         pool_node_uids(&again.look, "workers"),
         pool_node_uids(&back.look, "workers")
@@ -128,17 +127,19 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         .labels
         .insert("lab.test/more".into(), "yes".into());
     next.features.backup_policy = None;
-    let approved = UpdateOptions::new().approve_repave(true);
+    let approved = ApplyOptions::new().approve_repave(true);
     let clock = fixture.testbed.clock();
     clock.pause();
-    let mut update = fixture.driver.update(&next, &approved);
+    let mut update = fixture.driver.apply(&next, &approved);
+    let mut events = Vec::new();
     while let Some(event) = update.next().await {
+        events.push(event.kind.clone());
         if matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for the update to finish"))
         {
             clock.resume();
         }
     }
-    let updated = update.finish().await.unwrap();
+    update.finish().await.unwrap();
     // One write of the metadata sets the tags. The others record the two groups of requests, and their end.
     let expected = [
         "metadata",
@@ -152,9 +153,9 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         "metadata",
     ];
     assert_eq!(written_endpoints(&fixture, before), expected);
-    let new_nodes = &updated.comparison.observed.new_nodes;
-    assert_eq!(new_nodes["edge-lab/workers"], 2, "{new_nodes:?}");
-    assert_eq!(new_nodes["edge-lab/control-plane"], 3, "{new_nodes:?}");
+    let is_gone =
+        |event: &&EventKind| matches!(event, EventKind::Node { state, .. } if state == "Gone");
+    assert_eq!(events.iter().filter(is_gone).count(), 5, "{events:#?}");
 }
 
 /// A profile that was downloaded but not applied is applied if the document asks for it, and reported otherwise.
@@ -176,9 +177,7 @@ async fn preview_warns_of_a_deferred_profile_update_until_it_is_applied() {
     assert_eq!(preview.changes, [], "{preview}");
     let text = preview.to_string();
     assert!(text.contains("apply_changes()"), "{text}");
-    let approved = UpdateOptions::new().approve_repave(true);
-    let updated = fixture.driver.update(&next, &approved).await.unwrap();
-    assert_eq!(updated.comparison.observed.new_nodes["edge-lab/workers"], 1);
+    assert_eq!(Update::run(&fixture, &next).await.count_new_nodes(), [1, 1]);
     let preview = fixture.driver.preview(&next).await.unwrap();
     assert!(
         !preview.to_string().contains("apply_changes()"),
@@ -200,14 +199,12 @@ async fn profile_update_waits_for_the_cluster_agent() {
     let fault = Fault::new("PATCH", "/v1/spectroclusters/*/profiles", trouble);
     let _fault = inject_fault(&fixture.testbed, fault.times(1));
     let profile = document.cluster_profile.as_mut().unwrap();
-    profile.packs.push(PackOverride {
-        name: "cni-calico".to_owned(),
-        tag: None,
-        values: "pack:\n  namespace: kube-system\nmanifests: {}\n".to_owned(),
-    });
-    let update = fixture.driver.update(&document, &UpdateOptions::new());
+    profile.packs.push(
+        PackOverride::new("cni-calico").values("pack:\n  namespace: kube-system\nmanifests: {}\n"),
+    );
+    let update = fixture.driver.apply(&document, &ApplyOptions::new());
     let (updated, events) = run_with_events(update).await;
-    let took_s = updated.unwrap().comparison.observed.duration_s;
+    let took_s = updated.unwrap().duration_s;
     let is_reported = |event: &EventKind| matches!(event, EventKind::Step { message } if message.contains("agent"));
     assert!(
         events.iter().any(is_reported) && took_s >= 300,
@@ -221,7 +218,9 @@ async fn pending_repave_approval_blocks_further_writes() {
     let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     // An update that waits for approval leaves its change pending in Palette.
-    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
+    let mut update = fixture
+        .driver
+        .apply(&next, &ApplyOptions::new().wait_for_approval(true));
     while let Some(event) = update.next().await {
         if matches!(event.kind, EventKind::RepavePending { .. }) {
             break;
@@ -250,7 +249,9 @@ async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     next.workers[0].size = 1;
-    let mut update = fixture.driver.update(&next, &UpdateOptions::new());
+    let mut update = fixture
+        .driver
+        .apply(&next, &ApplyOptions::new().wait_for_approval(true));
     while let Some(event) = update.next().await {
         if matches!(&event.kind, EventKind::Step { message } if message.contains("waiting for repave approval"))
         {
@@ -275,14 +276,46 @@ async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
     );
 }
 
-/// The number of new nodes in a pool. Also asserts that the update matched its plan, except for the duration.
-fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
-    let mut differences = updated.comparison.differences.iter();
-    let is_as_planned = differences.all(|it| it.figure == Figure::Duration);
-    assert!(is_as_planned, "{:?}", updated.comparison);
-    let new_nodes = &updated.comparison.observed.new_nodes;
-    let count = new_nodes.get(&format!("edge-lab/{pool}"));
-    count.copied().unwrap_or(0)
+/// An approved `apply`, with what it did to the nodes.
+struct Update {
+    applied: AppliedCluster,
+    /// The pool of each node that has appeared, including those that were replaced again.
+    new_nodes: Vec<String>,
+    differences: Vec<Difference>,
+}
+
+impl Update {
+    async fn run(fixture: &PaletteFixture, document: &ClusterDocument) -> Self {
+        let approved = ApplyOptions::new().approve_repave(true);
+        let clusters = || fixture.testbed.palette().clusters();
+        let nodes = || clusters().into_iter().flat_map(|cluster| cluster.nodes);
+        let mut known: BTreeSet<String> = nodes().map(|node| node.uid).collect();
+
+        let mut operation = fixture.driver.apply(document, &approved);
+        let (mut events, mut new_nodes) = (Vec::new(), Vec::new());
+        while let Some(event) = operation.next().await {
+            events.push(event.kind);
+            let appeared = nodes().filter(|node| known.insert(node.uid.clone()));
+            new_nodes.extend(appeared.map(|node| node.pool));
+        }
+        Self {
+            applied: operation.finish().await.unwrap(),
+            new_nodes,
+            differences: differences_from_plan(&events),
+        }
+    }
+
+    /// Counts the new nodes of the control plane and of the workers.
+    fn count_new_nodes(&self) -> [usize; 2] {
+        ["control-plane", "workers"]
+            .map(|pool| self.new_nodes.iter().filter(|it| *it == pool).count())
+    }
+
+    fn assert_counts_match_plan(&self) {
+        let mut differences = self.differences.iter();
+        let is_as_planned = differences.all(|it| it.figure == Figure::Duration);
+        assert!(is_as_planned, "{:?}", self.differences);
+    }
 }
 
 /// The preview predicts the affected pools from the pack values alone, before anything is sent.
@@ -290,12 +323,7 @@ fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
 async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
     let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
-    let with = |text: &str| {
-        format!(
-            "{}\nkubeadmconfig:\n{text}",
-            profile.packs[0].values.trim_end()
-        )
-    };
+    let with = |text: &str| Some(format!("kubeadmconfig:\n{text}"));
     let texts = [
         with("  apiServer:\n    extraArgs:\n      profiling: \"false\"\n"),
         with("  apiServer:\n    extraArgs:\n      profiling: \"true\"\n"),
@@ -303,7 +331,6 @@ async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
     ];
     profile.packs[0].values.clone_from(&texts[0]);
     let fixture = start_palette_with_cluster(&document).await;
-    let approved = UpdateOptions::new().approve_repave(true);
     for (values, control_plane, workers) in
         [(&texts[0], 0, 0), (&texts[1], 3, 0), (&texts[2], 3, 2)]
     {
@@ -311,10 +338,9 @@ async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
         packs[0].values.clone_from(values);
         let preview = fixture.driver.preview(&document).await.unwrap();
         assert_eq!(preview.replaces.len(), control_plane + workers, "{preview}");
-        let updated = fixture.driver.update(&document, &approved).await.unwrap();
-        let replaced =
-            ["control-plane", "workers"].map(|pool| count_new_nodes(&updated, pool) as usize);
-        assert_eq!(replaced, [control_plane, workers], "{updated}");
+        let update = Update::run(&fixture, &document).await;
+        update.assert_counts_match_plan();
+        assert_eq!(update.count_new_nodes(), [control_plane, workers]);
     }
 }
 
@@ -330,8 +356,7 @@ async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes(
     }
     let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
-    let values = profile.packs[0].values.trim_end().to_owned();
-    profile.packs[0].values = format!("{values}\nregion: \"{{{{.spectro.var.region}}}}\"\n");
+    profile.packs[0].values = Some("region: \"{{.spectro.var.region}}\"\n".into());
     for name in ["region", "motto"] {
         profile.variables.insert(name.into(), "west".into());
     }
@@ -341,10 +366,9 @@ async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes(
         profile.variables.insert(name.into(), "east".into());
         let preview = fixture.driver.preview(&document).await.unwrap();
         assert_eq!(preview.replaces.len(), replaced, "{name}: {preview}");
-        let approved = UpdateOptions::new().approve_repave(true);
-        let updated = fixture.driver.update(&document, &approved).await.unwrap();
-        let new = count_new_nodes(&updated, "control-plane") + count_new_nodes(&updated, "workers");
-        assert_eq!(new as usize, replaced, "{name}: {updated}");
+        let update = Update::run(&fixture, &document).await;
+        update.assert_counts_match_plan();
+        assert_eq!(update.new_nodes.len(), replaced, "{name}");
         assert_eq!(fixture.driver.preview(&document).await.unwrap().changes, []);
     }
 }
@@ -404,10 +428,14 @@ async fn deletion_reports_a_decreasing_time_estimate() {
 #[tokio::test(start_paused = true)]
 async fn deletion_reports_the_leftover_dns_name_after_waiting_for_disk_erasure() {
     let fixture = start_palette().await;
-    let (mut document, positions) = example_cluster();
+    let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    fixture.driver.create(&document, &positions).await.unwrap();
+    fixture
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
     let maas = maas_client(&fixture.testbed, fixture.testbed.maas_api_key());
     let settings = maas.configuration();
     settings
@@ -460,7 +488,7 @@ async fn preflight_warns_about_constraints_that_palette_ignores() {
     let fixture = start_palette().await;
     let (document, positions) = example_cluster();
     let warned = async |document: &ClusterDocument| -> Vec<String> {
-        let preflight = fixture.driver.preflight(document, &positions).await;
+        let preflight = fixture.driver.check((document, &positions)).await;
         let machines = preflight.check(CheckName::Machines).unwrap();
         let warnings = machines
             .problems
@@ -515,7 +543,7 @@ size: 1
 machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192, min_disk_gb: 60}
 network: {pod_cidr: 10.245.0.0/16}
 ";
-    let (gateway, positions, warnings) = read_checked_gateway(text).unwrap();
+    let (gateway, _, warnings) = read_checked_gateway(text).unwrap();
     assert!(
         warnings[0].to_string().contains("min_disk_gb: 65"),
         "{warnings:?}"
@@ -525,7 +553,9 @@ network: {pod_cidr: 10.245.0.0/16}
     let install = || {
         fixture
             .driver
-            .install_gateway(&gateway, &positions, folder.path().join("gateway.yaml"))
+            .clone()
+            .gateway_manifest(folder.path().join("gateway.yaml"))
+            .apply(&gateway, &ApplyOptions::new())
     };
     let installed = install().await.unwrap();
     let palette = external_client(&fixture).tenant();
@@ -548,9 +578,8 @@ async fn upgrade_combined_with_pool_changes_matches_its_preview() {
     batch.name = "batch".into();
     next.workers.push(batch);
     next.workers[0].machines.min_cpu = 4;
-    let approved = UpdateOptions::new().approve_repave(true);
-    let updated = fixture.driver.update(&next, &approved).await.unwrap();
-    assert_eq!(updated.comparison.differences, [], "{updated:?}");
+    let update = Update::run(&fixture, &next).await;
+    assert_eq!(update.differences, []);
 }
 
 /// Since its pull request 390, the vendor's provider erases the disks of released machines, which takes hours.
@@ -566,11 +595,10 @@ async fn update_does_not_wait_for_disk_erasure() {
     document.workers[0].size = 1;
     create_cluster(&fixture, &document).await;
     document.workers[0].machines.min_cpu = 4;
-    let approved = UpdateOptions::new().approve_repave(true);
-    let updated = fixture.driver.update(&document, &approved).await.unwrap();
-    assert_eq!(updated.comparison.differences, [], "{updated:?}");
-    let text = updated.to_string();
-    assert!(text.contains("MAAS is still erasing the disks"), "{text}");
+    let update = Update::run(&fixture, &document).await;
+    assert_eq!(update.differences, []);
+    let mut machines = update.applied.look.machines.iter();
+    assert!(machines.any(|it| it.status == lifecycle_core::MachineStatus::DiskErasing));
 
     let name = &document.name;
     let mut deletion = fixture.driver.delete(name);

@@ -7,7 +7,7 @@ use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{
     APPROVAL_NEEDED, ApplyOptions, CheckName, CheckOutcome, DocumentSet, Driver, EventKind,
-    MAAS_NEEDED, MAAS_UNCHECKED, PLAN_CHANGED, SetOptions, TOO_MANY_LOST, UpdateOptions,
+    MAAS_NEEDED, MAAS_UNCHECKED, PLAN_CHANGED, SetOptions, TOO_MANY_LOST,
 };
 use serde_json::json;
 use testbed::palette::Trouble;
@@ -18,6 +18,7 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
 use crate::support::request_history::write_summaries;
 use crate::support::simulated_time::{testbed_builder, watch_options};
+use crate::support::submission::submit;
 
 /// Creates the cluster `shop` and its cloud account. Returns the driver that has MAAS, and gives the fixture one without.
 async fn start(without_maas: bool) -> (ProfilesFixture, Driver) {
@@ -57,10 +58,7 @@ async fn main_job_sends_maas_no_request() {
 
     lab.fields["name"] = json!("edge");
     lab.fields["addon_profiles"] = json!([{"name": "web", "version": "1.0.0"}]);
-    driver
-        .submit(&lab.document(), &Default::default())
-        .await
-        .unwrap();
+    submit(&driver, &lab.document()).await;
     assert_eq!(
         driver.delete("edge").await.unwrap_err().code(),
         "E_DELETE_NOT_PROVISIONED"
@@ -172,7 +170,7 @@ async fn plan_equals_that_with_maas_and_only_a_change_of_nodes_needs_the_choice(
     }
     for error in [
         lab.driver
-            .update(&lab.document(), &UpdateOptions::default())
+            .apply(&lab.document(), &ApplyOptions::default())
             .await
             .err(),
         lab.driver.scale("shop", None, 2).await.err(),

@@ -1,7 +1,7 @@
 //! Administrative commands for machine pools: remove, readmit, maintenance, pause and scale.
 
 use lifecycle_core::MachineSet;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use lifecycle_driver::{EventKind, WatchOptions};
 use maas_client::MachineFilter;
 use sdk_transport::ErrorKind;
@@ -12,7 +12,7 @@ use crate::support::pools_fixture::{
     allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
 };
 
-fn redeploy_in_place_pool(size: u32, text: &str) -> PoolsFile {
+fn redeploy_in_place_pool(size: u32, text: &str) -> PoolsDocument {
     let mut file = storage_pool(size, text);
     file.document.pools[0].same_machine = true;
     file
@@ -21,7 +21,7 @@ fn redeploy_in_place_pool(size: u32, text: &str) -> PoolsFile {
 #[tokio::test(start_paused = true)]
 async fn manually_removed_machine_stays_out_of_the_pool_until_readmitted() {
     for document in [
-        storage_pool as fn(u32, &str) -> PoolsFile,
+        storage_pool as fn(u32, &str) -> PoolsDocument,
         redeploy_in_place_pool,
     ] {
         let (testbed, driver, client) = start_region().await;
@@ -404,7 +404,7 @@ async fn scale_command_overrides_the_pool_size_without_editing_the_document() {
     let error = driver.scale("lab", Some("other"), 1).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound, "{error}");
     driver.scale("lab", Some(&pool), 1).await.unwrap();
-    let mut watch = driver.keep(bounded(4));
+    let mut watch = driver.reconcile(bounded(4));
     let mut until = async |machines: usize| {
         while allocated_hostnames(&client).await.len() != machines {
             watch.next().await.unwrap();

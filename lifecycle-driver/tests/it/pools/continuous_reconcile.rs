@@ -20,7 +20,7 @@ async fn continuous_reconcile_converges_after_machines_or_the_document_change() 
         std::fs::write(&file, text).unwrap();
     };
     write(2);
-    let mut watch = driver.keep(PoolsSource::File(file.clone()));
+    let mut watch = driver.reconcile(PoolsSource::File(file.clone()));
     read_events_until(&mut watch, "all is as described: 2 machines").await;
 
     // A machine that is released externally is replaced.
@@ -46,7 +46,7 @@ async fn continuous_reconcile_converges_after_machines_or_the_document_change() 
 async fn idle_continuous_reconcile_stays_quiet_even_across_a_maas_outage() {
     let (testbed, driver, client) = start_region().await;
     let clock = testbed.clock();
-    let mut watch = driver.keep(storage_pool(1, "a: 1"));
+    let mut watch = driver.reconcile(storage_pool(1, "a: 1"));
     read_events_until(&mut watch, "all is as described").await;
     testbed.history().clear();
     let began = clock.now();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use lifecycle_driver::{Operation, WatchOptions};
 use maas_client::{Client, MachineFilter};
 use sdk_transport::{Clock, Error};
@@ -17,7 +17,7 @@ use crate::support::pools_fixture::{
 };
 use crate::support::virtual_network::maas_builder;
 
-fn pool_with_image(size: u32, image: &str) -> PoolsFile {
+fn pool_with_image(size: u32, image: &str) -> PoolsDocument {
     let mut file = storage_pool(size, "a: 1");
     file.document.pools[0].image = format!("ubuntu/{image}");
     file
@@ -165,7 +165,7 @@ async fn continuous_reconcilers_with_different_pool_sizes_do_not_oscillate() {
     let clock = testbed.clock();
     let watch = |driver: PoolDriver, size: u32| {
         tokio::spawn(async move {
-            let mut watch = driver.keep(storage_pool(size, "a: 1"));
+            let mut watch = driver.reconcile(storage_pool(size, "a: 1"));
             while watch.next().await.is_some() {}
         })
     };

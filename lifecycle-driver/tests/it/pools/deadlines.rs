@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use http::{Method, Request, Response};
 use lifecycle_driver::WatchOptions;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, RepairOptions, ServiceOptions};
 use sdk_transport::{BodyStream, Clock, Error, ErrorKind, Transport, TransportError};
 use tokio::time::{Instant, sleep};
 
@@ -70,7 +70,7 @@ async fn restart(is_repair: bool, timeout: Duration, index: usize, delay: Durati
                 .unwrap(),
         )
     };
-    let file = PoolsFile::parse(
+    let file = PoolsDocument::parse(
         "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy}]}",
         "lab.yaml",
     )

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use serde_json::json;
 use testbed::{Fault, FaultKind};
 
@@ -62,7 +62,7 @@ async fn secret_is_needed_only_to_deploy_and_is_never_printed() {
             r##"{{name: lab, pools: [{{name: web, size: {size}, image: ubuntu/jammy,
             user_data: "#!/bin/sh\njoin ${{TOKEN}}\n", user_data_secrets: {{TOKEN: {{file: token}}}}}}]}}"##
         );
-        PoolsFile::parse(&text, folder.path().join("pools.yaml").to_str().unwrap()).unwrap()
+        PoolsDocument::parse(&text, folder.path().join("pools.yaml").to_str().unwrap()).unwrap()
     };
 
     for (size, value) in [(1, "first.s3cret\n"), (2, "second.s3cret")] {
@@ -95,14 +95,14 @@ async fn secret_is_needed_only_to_deploy_and_is_never_printed() {
 }
 
 /// Returns a document whose user data has this line, with the secret `TOKEN`.
-fn document_with_secret(folder: &Path, line: &str, secret: &str) -> PoolsFile {
+fn document_with_secret(folder: &Path, line: &str, secret: &str) -> PoolsDocument {
     fs::write(folder.join("token"), secret).unwrap();
     let pool = json!({
         "name": "web", "size": 1, "image": "ubuntu/jammy",
         "user_data": format!("#cloud-config\n{line}\n"), "user_data_secrets": {"TOKEN": {"file": "token"}},
     });
     let text = json!({"name": "lab", "pools": [pool]}).to_string();
-    PoolsFile::parse(&text, folder.join("pools.yaml").to_str().unwrap()).unwrap()
+    PoolsDocument::parse(&text, folder.join("pools.yaml").to_str().unwrap()).unwrap()
 }
 
 #[tokio::test]

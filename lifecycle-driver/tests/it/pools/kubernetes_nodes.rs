@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use lifecycle_core::OnDrainDeadline;
 use lifecycle_core::spec::KubernetesWorkers;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::Client;
 use sdk_transport::ErrorKind;
 use sdk_transport::warning::heard;
@@ -47,7 +47,7 @@ async fn start_workers_fixture() -> WorkersFixture {
 
 impl WorkersFixture {
     /// A `same_machine` pool of workers, which are redeployed one at a time.
-    fn workers_document(&self, size: u32, text: &str) -> PoolsFile {
+    fn workers_document(&self, size: u32, text: &str) -> PoolsDocument {
         let mut file = storage_pool(size, text);
         file.document.kubernetes = Some(KubernetesWorkers {
             kubeconfig: "workers.kubeconfig".to_owned(),
@@ -59,7 +59,7 @@ impl WorkersFixture {
         pool.drain_deadline_s = 1_000_000;
         pool.ready.within_s = 1_000_000;
         let path = self.folder.path().join("pools.yaml");
-        PoolsFile::new(file.document, file.positions, path.to_str().unwrap())
+        PoolsDocument::new(file.document, file.positions, path.to_str().unwrap())
     }
 
     /// Asserts that the nodes are exactly the pool's machines, and that none is cordoned.
@@ -157,7 +157,7 @@ async fn nodes_are_drained_before_deletion_releases_their_machines() {
     fixture.kubernetes.state().min_available = 1;
 
     // The only pod cannot move anywhere, so it blocks the drain of its node.
-    let mut deletion = fixture.driver.give_back(&workers);
+    let mut deletion = fixture.driver.destroy(&workers);
     while let Some(event) = deletion.next().await {
         if event
             .to_string()
@@ -191,7 +191,9 @@ async fn continuous_reconcile_survives_an_api_server_outage() {
         .await
         .unwrap();
     fixture.kubernetes.state().add_web_pod();
-    let mut watch = fixture.driver.keep(fixture.workers_document(2, "a: 2"));
+    let mut watch = fixture
+        .driver
+        .reconcile(fixture.workers_document(2, "a: 2"));
     let mut events = Vec::new();
     while let Some(event) = watch.next().await {
         events.push(event.to_string());
@@ -409,7 +411,7 @@ async fn rollout_skips_a_manually_cordoned_node() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unusable_kubeconfig_or_cluster_is_rejected_before_allocation() {
     let fixture = start_workers_fixture().await;
-    let refused = async |file: &PoolsFile, needle: &[&str]| {
+    let refused = async |file: &PoolsDocument, needle: &[&str]| {
         let error = fixture.driver.apply(file).await.unwrap_err();
         let text = format!("{error:?} {error}");
         for word in needle {
@@ -596,7 +598,7 @@ async fn kubeconfig_for_the_wrong_cluster_is_rejected() {
         );
         for refused in [
             fixture.driver.apply(&smaller).await.unwrap_err(),
-            fixture.driver.give_back(&smaller).await.unwrap_err(),
+            fixture.driver.destroy(&smaller).await.unwrap_err(),
         ] {
             assert_eq!(refused.code(), "E_OTHER_CLUSTER", "{refused}");
             assert!(refused.to_string().contains(reason), "{refused}");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_driver::pools::{PoolsFile, RepairOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions};
 use maas_client::{CreateResourcePool, MachineFilter, NodeStatus, StorageLayout, UploadOptions};
 use sdk_transport::ErrorKind;
 
@@ -179,7 +179,7 @@ async fn infeasible_pool_is_rejected_before_allocation() {
     assert!(error.to_string().contains("ubuntu/jammy"), "{error}");
     assert!(testbed.leftovers().is_empty());
     let wrong = "schema_version: 1\nname: lab\npools: [{name: a, size: 1, imgae: x}]\n";
-    let error = PoolsFile::parse(wrong, "pools.yaml").unwrap_err();
+    let error = PoolsDocument::parse(wrong, "pools.yaml").unwrap_err();
     assert!(error.to_string().contains("image"), "{error}");
 }
 
@@ -216,7 +216,7 @@ async fn repair_allocates_no_spare_machine_that_cannot_run_the_pools_image() {
     let text = "schema_version: 1\nname: lab\npools:
   - {name: db, size: 0, image: ubuntu/jammy}
   - {name: web, size: 1, image: ubuntu/jammy, machines: {arch: amd64/generic}, repair: {restart_after_s: 600}}";
-    let mut file = PoolsFile::parse(text, "pools.yaml").unwrap();
+    let mut file = PoolsDocument::parse(text, "pools.yaml").unwrap();
     let member = driver.apply(&file).await.unwrap().look.nodes.remove(0).name;
     driver.remove("lab", &member).await.unwrap();
     testbed.history().clear();
@@ -261,7 +261,7 @@ async fn image_for_the_wrong_architecture_releases_no_machine() {
         assert_eq!(write_summaries(&testbed), [""; 0]);
 
         // A watch, which runs no preview, releases no machine either.
-        let mut watch = driver.keep(file);
+        let mut watch = driver.reconcile(file);
         let events = read_events_until(&mut watch, r#"no image "custom/for-arm" for amd64"#).await;
         assert!(
             events.concat().contains("cannot be redeployed"),
@@ -286,7 +286,7 @@ async fn invalid_cloud_config_replaces_no_machine() {
     );
     let error = driver.apply(&broken).await.unwrap_err();
     assert!(error.message().contains(expected), "{error}");
-    let mut watch = driver.keep(broken.clone());
+    let mut watch = driver.reconcile(broken.clone());
     while !watch.next().await.unwrap().to_string().contains(expected) {}
     drop(watch);
     assert_eq!(allocated_hostnames(&client).await, before);

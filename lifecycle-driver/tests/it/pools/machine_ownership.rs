@@ -35,7 +35,7 @@ fn with_hooks(driver: &PoolDriver) -> (PoolDriver, Arc<Mutex<Vec<String>>>) {
 async fn continuous_reconcile_skips_another_users_machines_with_a_single_warning() {
     let fixture = PoolsFixture::start().await;
     let file = lab_document(2, "jammy", "min_size: 1, max_size: 4");
-    let mut watch = fixture.admin.keep(file.clone());
+    let mut watch = fixture.admin.reconcile(file.clone());
     fixture.run_for(&mut watch, HOUR).await;
     let own = fixture.deployed_by("admin").await;
     assert_eq!(own.len(), 2);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::IN_MAINTENANCE;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use maas_client::Client;
 use testbed::{Fault, FaultKind, Testbed};
 
@@ -67,7 +67,7 @@ async fn release_is_blocked_while_maas_would_erase_preserved_disks() {
         );
         assert!(error.hint().unwrap().contains(SETTING), "{error}");
     }
-    let mut watch = driver.keep(disk_preserving_pool(3, "a: 2", "sdb"));
+    let mut watch = driver.reconcile(disk_preserving_pool(3, "a: 2", "sdb"));
     while let Some(event) = watch.next().await {
         if event
             .to_string()
@@ -129,7 +129,7 @@ async fn delete_does_not_release_a_machine_in_maintenance() {
     driver.begin_maintenance(&set).await.unwrap();
     for file in [None, Some(storage_pool(2, "a: 1"))] {
         let deletion = match &file {
-            Some(file) => driver.give_back(file),
+            Some(file) => driver.destroy(file),
             None => driver.delete("lab"),
         };
         let error = deletion.await.unwrap_err();
@@ -162,7 +162,7 @@ async fn delete_does_not_release_a_machine_in_maintenance() {
     assert!(allocated_hostnames(&client).await.is_empty());
 }
 
-fn redeploy_in_place_pool() -> PoolsFile {
+fn redeploy_in_place_pool() -> PoolsDocument {
     let mut file = storage_pool(2, "a: 1");
     file.document.pools[0].same_machine = true;
     file
@@ -194,7 +194,7 @@ async fn repeated_delete_removes_the_maas_tag_left_by_a_killed_delete() {
         }
         assert!(!testbed.leftovers().is_empty(), "a tag reserves them");
         let again = if has_document {
-            driver.give_back(&redeploy_in_place_pool()).await
+            driver.destroy(&redeploy_in_place_pool()).await
         } else {
             driver.delete("lab").await
         };

@@ -1,7 +1,7 @@
 //! `max_lost` and saved plans limit losses at the moment of the loss, not only when a run starts.
 
 use lifecycle_core::Pct;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use lifecycle_driver::{PLAN_CHANGED, TOO_MANY_LOST};
 
 use crate::support::event_collection::pause_at_event;
@@ -11,7 +11,7 @@ use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 const CONTRACT_FIRST: &str = "rolling_update: contract_first";
 const SCALABLE: &str = "min_size: 1, max_size: 5";
 
-fn with_max_lost(mut file: PoolsFile, max_lost: u32) -> PoolsFile {
+fn with_max_lost(mut file: PoolsDocument, max_lost: u32) -> PoolsDocument {
     file.document.max_lost = Some(Pct::Count(max_lost));
     file
 }
@@ -29,7 +29,7 @@ async fn release_limit_still_applies_when_a_blocked_rollout_resumes() {
         let spares = fixture.allocate_all_spares().await;
         let mut watch = fixture
             .admin
-            .keep(with_max_lost(lab_document(3, "noble", ""), max_lost));
+            .reconcile(with_max_lost(lab_document(3, "noble", ""), max_lost));
         let mut events = fixture.run_for(&mut watch, HOUR).await;
         fixture.release_machines(&spares);
         fixture.testbed.history().clear();
@@ -67,7 +67,7 @@ async fn machines_unlocked_one_by_one_count_toward_the_same_release_limit() {
     }
     let mut watch = fixture
         .admin
-        .keep(with_max_lost(lab_document(3, "noble", CONTRACT_FIRST), 1));
+        .reconcile(with_max_lost(lab_document(3, "noble", CONTRACT_FIRST), 1));
     let mut events = fixture.run_for(&mut watch, HOUR).await;
     for machine in &locked {
         machine.unlock(None).await.unwrap();
@@ -106,7 +106,7 @@ async fn release_limit_applies_to_each_scale_down_separately() {
     let fixture = PoolsFixture::start().await;
     let mut watch = fixture
         .admin
-        .keep(with_max_lost(lab_document(5, "jammy", SCALABLE), 1));
+        .reconcile(with_max_lost(lab_document(5, "jammy", SCALABLE), 1));
     fixture.run_for(&mut watch, HOUR).await;
     for (size, expected) in [(4, 4), (3, 3), (1, 3)] {
         fixture.admin.scale("lab", None, size).await.unwrap();
@@ -130,7 +130,7 @@ async fn repairs_and_manual_removals_do_not_count_toward_the_release_limit() {
         .admin
         .clone()
         .is_ready(move |machine| std::future::ready(Ok(machine.name != *hostname.lock().unwrap())));
-    let mut watch = driver.keep(with_max_lost(file, 0));
+    let mut watch = driver.reconcile(with_max_lost(file, 0));
     fixture.run_for(&mut watch, HOUR).await;
     let before = fixture.deployed_by("admin").await;
     let names: Vec<&String> = before.keys().collect();
@@ -171,7 +171,7 @@ async fn manual_removal_proceeds_while_the_release_limit_blocks_a_rollout() {
         }
         let mut watch = fixture
             .admin
-            .keep(with_max_lost(lab_document(3, "noble", &fields), 1));
+            .reconcile(with_max_lost(lab_document(3, "noble", &fields), 1));
         fixture.run_for(&mut watch, HOUR).await;
         for machine in &locked {
             machine.unlock(None).await.unwrap();
@@ -198,7 +198,7 @@ async fn manual_removal_proceeds_while_the_release_limit_blocks_scaling_down() {
     let fixture = PoolsFixture::start().await;
     let mut watch = fixture
         .admin
-        .keep(with_max_lost(lab_document(4, "jammy", SCALABLE), 1));
+        .reconcile(with_max_lost(lab_document(4, "jammy", SCALABLE), 1));
     fixture.run_for(&mut watch, HOUR).await;
     let mut before = fixture.deployed_by("admin").await;
     fixture.admin.scale("lab", None, 1).await.unwrap();
@@ -223,7 +223,9 @@ async fn manual_removal_requested_before_apply_does_not_count_toward_the_release
             "{warnings:?}"
         );
         if is_watch {
-            fixture.run_for(&mut fixture.admin.keep(file), HOUR).await;
+            fixture
+                .run_for(&mut fixture.admin.reconcile(file), HOUR)
+                .await;
         } else {
             fixture.admin.apply(&file).await.unwrap();
         }
@@ -237,7 +239,7 @@ async fn release_limit_does_not_block_scaling_up_during_a_manual_removal() {
     let fixture = PoolsFixture::start().await;
     let mut watch = fixture
         .admin
-        .keep(with_max_lost(lab_document(2, "jammy", SCALABLE), 0));
+        .reconcile(with_max_lost(lab_document(2, "jammy", SCALABLE), 0));
     fixture.run_for(&mut watch, HOUR).await;
     let (removed, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
     fixture.admin.remove("lab", &removed).await.unwrap();
@@ -257,7 +259,7 @@ async fn percentage_release_limit_grows_with_the_pool_during_a_run() {
     let fixture = PoolsFixture::start().await;
     let mut file = lab_document(4, "jammy", "");
     file.document.max_lost = Some(Pct::Percent(25));
-    let mut watch = fixture.admin.keep(file);
+    let mut watch = fixture.admin.reconcile(file);
     fixture.run_for(&mut watch, HOUR).await;
     let (outdated, _) = fixture.deployed_by("admin").await.pop_last().unwrap();
     let revision = [("palette-maas.revision".to_owned(), "old".to_owned())];
@@ -277,7 +279,7 @@ async fn deleting_pools_ignores_the_release_limit() {
     let file = with_max_lost(lab_document(2, "jammy", ""), 0);
     create_pools(&fixture.testbed, &fixture.admin, &file).await;
     assert_eq!(
-        fixture.admin.give_back(&file).await.unwrap().machines.len(),
+        fixture.admin.destroy(&file).await.unwrap().machines.len(),
         2
     );
 }

@@ -168,7 +168,7 @@ async fn error_for_a_missing_user_data_file_names_the_document() {
 #[tokio::test]
 async fn only_the_final_event_of_a_watch_is_marked_up_to_date() {
     let fixture = PoolsFixture::start().await;
-    let mut watch = fixture.admin.keep(lab_document(1, "jammy", ""));
+    let mut watch = fixture.admin.reconcile(lab_document(1, "jammy", ""));
     loop {
         let event = watch.next().await.unwrap();
         assert_eq!(

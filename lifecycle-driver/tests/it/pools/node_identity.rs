@@ -1,7 +1,7 @@
 //! Workers whose cluster also has stale or duplicate Nodes.
 
 use lifecycle_core::spec::{KubernetesWorkers, Repair};
-use lifecycle_driver::pools::{AdoptOptions, PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{AdoptOptions, PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::NodeStatus;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -57,11 +57,11 @@ impl Cluster {
         }
     }
 
-    fn document(&self, size: u32, series: &str) -> PoolsFile {
+    fn document(&self, size: u32, series: &str) -> PoolsDocument {
         let mut file = lab_document(size, series, "rolling_update: contract_first");
         file.document.kubernetes = Some(KubernetesWorkers::new("workers.kubeconfig"));
         let path = self.folder.path().join("pools.yaml");
-        PoolsFile::new(file.document, file.positions, path.to_str().unwrap())
+        PoolsDocument::new(file.document, file.positions, path.to_str().unwrap())
     }
 
     async fn members(&self) -> Vec<String> {
@@ -172,7 +172,7 @@ async fn stale_node_with_a_members_annotation_does_not_get_the_current_node_dele
     cluster.lab.admin.apply(&file).await.unwrap();
     cluster.assert_untouched(&hostname);
 
-    cluster.lab.admin.give_back(&file).await.unwrap();
+    cluster.lab.admin.destroy(&file).await.unwrap();
     assert_eq!(cluster.kubernetes.state().nodes.len(), 0);
 }
 
@@ -201,7 +201,7 @@ async fn rolling_update_skips_only_the_ambiguous_machine_until_the_hint_is_follo
 async fn deletion_releases_all_machines_but_the_ambiguous_one() {
     let cluster = Cluster::start(|_, _| {}).await;
     let hostname = cluster.deploy_with_one_duplicate().await;
-    let deletion = cluster.lab.admin.give_back(&cluster.document(3, "jammy"));
+    let deletion = cluster.lab.admin.destroy(&cluster.document(3, "jammy"));
     let error = deletion.await.unwrap_err().to_string();
     assert!(error.contains(&ambiguity(&hostname)), "{error}");
     cluster.assert_untouched(&hostname);
@@ -211,7 +211,7 @@ async fn deletion_releases_all_machines_but_the_ambiguous_one() {
     let preview = cluster.lab.admin.preview(&file).await.unwrap();
     assert!(!preview.feasible, "{preview}");
     cluster.kubernetes.state().nodes.remove(EXTRA_NODE);
-    let released = cluster.lab.admin.give_back(&file).await.unwrap();
+    let released = cluster.lab.admin.destroy(&file).await.unwrap();
     assert_eq!(released.machines, [hostname]);
 }
 
@@ -220,7 +220,7 @@ async fn removed_machine_is_not_released_while_it_is_ambiguous() {
     let cluster = Cluster::start(|_, _| {}).await;
     let hostname = cluster.deploy_with_one_duplicate().await;
     cluster.lab.admin.remove("lab", &hostname).await.unwrap();
-    let mut watch = cluster.lab.admin.keep(cluster.document(3, "jammy"));
+    let mut watch = cluster.lab.admin.reconcile(cluster.document(3, "jammy"));
     let log = cluster.lab.run_for(&mut watch, 2 * HOUR).await;
     assert!(log.contains(&ambiguity(&hostname)), "{log}");
     cluster.assert_untouched(&hostname);
@@ -266,7 +266,7 @@ async fn repair_does_not_restart_or_replace_an_ambiguous_machine() {
     }
     for repair in [file.document.pools[0].repair.take(), None] {
         file.document.pools[0].repair = repair;
-        let mut watch = cluster.lab.admin.keep(file.clone());
+        let mut watch = cluster.lab.admin.reconcile(file.clone());
         let log = cluster.lab.run_for(&mut watch, 2 * HOUR).await;
         assert!(
             log.contains(&format!("not ready: {}", ambiguity(&hostname))),

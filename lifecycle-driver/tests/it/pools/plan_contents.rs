@@ -131,7 +131,7 @@ async fn saved_plan_gets_its_machine_while_that_is_free() {
         let plan = async || {
             let saved = driver.preview(&document).await.unwrap().agreement.unwrap();
             (
-                saved.settings().unwrap()["preferred_machines/web"].clone(),
+                saved.settings.as_ref().unwrap()["preferred_machines/web"].clone(),
                 saved,
             )
         };

@@ -1,6 +1,6 @@
 //! Stale power states, and the automatic addresses of machines that fail their tests.
 
-use lifecycle_driver::pools::{PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::{
     IpAddressFilter, Machine, MachineUpdate, NodeStatus, PowerParameters, PowerState, TestOptions,
 };
@@ -13,7 +13,7 @@ use crate::support::request_history::{assert_no_power_cuts, power_cut_hostnames,
 use crate::support::simulated_time::run_until;
 
 /// A pool of one deployed IPMI machine.
-async fn start_with_one_machine(fields: &str) -> (PoolsFixture, PoolsFile, Machine) {
+async fn start_with_one_machine(fields: &str) -> (PoolsFixture, PoolsDocument, Machine) {
     let fixture = PoolsFixture::start_running().await;
     let file = lab_document(1, "jammy", fields);
     let id = fixture.admin.apply(&file).await.unwrap().look.nodes[0]
@@ -179,7 +179,7 @@ async fn machine_keeps_its_ip_address_after_a_failed_hardware_test() {
 /// Kills `service` during a test that then fails, so that MAAS releases the address. Returns that address.
 async fn lose_ip_in_failed_hardware_test(
     fixture: &PoolsFixture,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     machine: &Machine,
 ) -> String {
     let region = fixture.testbed.region();

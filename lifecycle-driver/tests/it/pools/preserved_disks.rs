@@ -173,7 +173,7 @@ async fn add_machines_to_store_resource_pool(client: &Client, count: usize) -> V
     free
 }
 
-/// Earlier releases recorded no disks in the pool's tag, and MAAS has no record of the preserved disk.
+/// The pool's stored tag records no disks, and MAAS has no record of the preserved disk.
 #[tokio::test(start_paused = true)]
 async fn pool_created_by_an_older_version_without_disk_annotations_keeps_its_disks() {
     let (testbed, driver, client) = start_region().await;
@@ -244,7 +244,7 @@ async fn misspelled_name_of_a_disk_to_keep_is_rejected_before_redeployment() {
         "{error}"
     );
     read_events_until(
-        &mut driver.keep(misspelt),
+        &mut driver.reconcile(misspelt),
         r#"disk "scd" in `keep_disks` not found"#,
     )
     .await;

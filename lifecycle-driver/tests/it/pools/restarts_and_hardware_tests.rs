@@ -5,7 +5,7 @@ use std::time::Duration;
 use lifecycle_core::MachineSet;
 use lifecycle_core::spec::KubernetesWorkers;
 use lifecycle_driver::WatchOptions;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, ServiceOptions};
 use maas_client::{
     Client, CreateScript, HardwareType, Machine, MachineFilter, MachineUpdate, NodeStatus,
     PowerParameters, ScriptType,
@@ -42,7 +42,7 @@ async fn start_region_with_shut_down_hook() -> (Testbed, PoolDriver, Client) {
 async fn run_service(
     testbed: &Testbed,
     driver: &PoolDriver,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     options: &ServiceOptions,
 ) -> (String, Result<Vec<String>, sdk_transport::Error>) {
     let mut service = driver.service(file, options);
@@ -182,7 +182,7 @@ async fn destructive_or_unknown_tests_are_rejected_before_any_write() {
         assert!(error.to_string().contains(expected), "{error}");
     }
     let mut unknown = ServiceOptions::new();
-    unknown.pools = vec!["sorage".to_owned()];
+    unknown.pools = Some(vec!["sorage".to_owned()]);
     let error = driver.service(&file, &unknown).await.unwrap_err();
     assert!(error.to_string().contains("available: storage"), "{error}");
     let requests = testbed.history().requests();
@@ -195,7 +195,7 @@ struct WorkersFixture {
     driver: PoolDriver,
     client: Client,
     kubernetes: FakeKubernetes,
-    file: PoolsFile,
+    file: PoolsDocument,
     _folder: TempDir,
 }
 
@@ -226,7 +226,7 @@ async fn start_workers_fixture(size: u32) -> WorkersFixture {
     // The simulated clock runs 3,000 times faster than real time.
     (pool.drain_deadline_s, pool.ready.within_s) = (1_000_000, 1_000_000);
     let path = folder.path().join("pools.yaml");
-    let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
+    let file = PoolsDocument::new(file.document, file.positions, path.to_str().unwrap());
     driver.apply(&file).await.unwrap();
     for _ in 0..size {
         kubernetes.state().add_web_pod();

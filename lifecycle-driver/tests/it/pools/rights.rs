@@ -2,7 +2,7 @@
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::doctor::describe_maas_features;
-use lifecycle_driver::pools::{PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::CreateGroup;
 use sdk_transport::ErrorKind;
 use testbed::maas::MachineSummary;
@@ -17,7 +17,7 @@ const KEPT_DISK: &str = "rolling_update: contract_first, same_machine: true, kee
 const REPAIR_TESTS: &str =
     "repair: {restart_after_s: 60, test_after_s: 120, tests: [smartctl-validate]}";
 
-fn document(series: &str, fields: &str) -> PoolsFile {
+fn document(series: &str, fields: &str) -> PoolsDocument {
     lab_document(
         1,
         series,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use lifecycle_core::spec::KubernetesWorkers;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 
 use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::pools_fixture::{PoolsFixture, allocated_hostnames, storage_pool};
@@ -20,7 +20,7 @@ async fn node_is_deleted_if_its_release_ends_during_the_ready_checks() {
     let mut file = storage_pool(3, "a: 1");
     file.document.kubernetes = Some(KubernetesWorkers::new("workers.kubeconfig"));
     let path = folder.path().join("pools.yaml");
-    let mut file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
+    let mut file = PoolsDocument::new(file.document, file.positions, path.to_str().unwrap());
     fixture.admin.apply(&file).await.unwrap();
 
     // The short interval lets a tick begin while the machine is still Releasing.

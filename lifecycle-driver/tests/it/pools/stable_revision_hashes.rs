@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use maas_client::{Client, MachineFilter};
 use serde_json::Value;
 
@@ -13,7 +13,7 @@ const TEXT: &str = "#cloud-config\npackages: [jq]\n";
 
 const DOCUMENT: &str = "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 1, image: ubuntu/jammy, user_data: cloud.yaml}\n";
 
-async fn assert_up_to_date(driver: &PoolDriver, file: &PoolsFile, variant: &str) {
+async fn assert_up_to_date(driver: &PoolDriver, file: &PoolsDocument, variant: &str) {
     let preview = driver.preview(file).await.unwrap();
     assert!(
         preview.feasible && preview.plan.steps.is_empty(),
@@ -44,7 +44,7 @@ async fn user_data_encoding_and_line_endings_do_not_replace_machines() {
     );
     fs::write(&document, DOCUMENT).unwrap();
     fs::write(&data, TEXT).unwrap();
-    let file = PoolsFile::read(&document).unwrap();
+    let file = PoolsDocument::read(&document).unwrap();
     driver.apply(&file).await.unwrap();
 
     let wide: Vec<u8> = ["\u{feff}", TEXT]

@@ -1,8 +1,8 @@
-//! Compatibility with annotations that earlier releases wrote: upgrading this package replaces no machine.
+//! Stored annotations keep their meaning: upgrading this package replaces no machine.
 
 use std::collections::BTreeMap;
 
-use lifecycle_driver::pools::{PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::{CreateTag, UpdateTagNodes};
 use serde::Deserialize;
 use testbed::Testbed;
@@ -61,7 +61,7 @@ async fn annotations_written_by_an_older_version_cause_no_machine_replacement() 
     let releases = [("lab", vec![]), ("edge", vec!["node15".to_owned()])];
     for (name, releases) in releases {
         let text = &stored.documents[name];
-        let file = PoolsFile::parse(text, &format!("{FOLDER}/pools.yaml")).unwrap();
+        let file = PoolsDocument::parse(text, &format!("{FOLDER}/pools.yaml")).unwrap();
         let preview = driver.preview(&file).await.unwrap();
         assert!(preview.feasible, "{preview}");
         assert_eq!(preview.releases, releases, "{preview}");
@@ -137,7 +137,7 @@ async fn stored_disk_lists_keep_their_disks_through_the_next_deployment() {
     }
 }
 
-/// The earlier build stored nothing that told a command without the document about these settings.
+/// The fixture has nothing that tells a command without the document about these settings.
 #[tokio::test]
 async fn stored_members_gain_their_protection_without_a_redeployment() {
     for name in [
@@ -178,7 +178,7 @@ async fn stored_disowned_machines_stay_outside_their_pool() {
     assert_eq!(member_hostnames(&lab).await, ["node18"]);
     assert_nothing_was_replaced(&lab, "disowned");
 
-    let released = lab.admin.give_back(&file).await.unwrap();
+    let released = lab.admin.destroy(&file).await.unwrap();
     assert_eq!(released.machines, ["node18"]);
     for hostname in ["node02", "node10"] {
         let machine = lab.testbed.region().machine_named(hostname).unwrap();
@@ -193,7 +193,7 @@ async fn stored_incident_keeps_its_counted_time() {
     let (clock, options) = (lab.testbed.clock(), RepairOptions::new());
     let (start, mut repair) = (clock.now(), lab.admin.repair(&file, &options));
     pause_at_event(&mut repair, "node02 (db): powering on").await;
-    // The earlier build had counted 21 of the policy's 60 minutes.
+    // The fixture has counted 21 of the policy's 60 minutes.
     let minutes = clock.now().duration_since(start).as_mins();
     assert!((38..=42).contains(&minutes), "{minutes}");
     assert_eq!(repair.await.unwrap().machines, ["node02"]);

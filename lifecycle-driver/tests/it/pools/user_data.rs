@@ -1,11 +1,11 @@
 //! User data that MAAS or cloud-init would reject is refused before any machine is released.
 
-use lifecycle_driver::pools::{PoolsFile, RepairOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions};
 use maas_client::{AllocateOptions, DeployOptions, user_data_error};
 
 use crate::support::pools_fixture::{HOUR, PoolsFixture, lab_document};
 
-fn with_user_data(text: &str, strategy: &str) -> PoolsFile {
+fn with_user_data(text: &str, strategy: &str) -> PoolsDocument {
     let mut file = lab_document(1, "jammy", &format!("rolling_update: {strategy}"));
     file.document.pools[0].user_data = Some(text.to_owned());
     file
@@ -86,7 +86,7 @@ async fn invalid_user_data_is_still_rejected_when_a_blocked_rollout_resumes() {
         .unwrap();
     let spares = fixture.allocate_all_spares().await;
     let file = with_user_data("---\n#cloud-config\na: 1\n", "expand_first");
-    let mut watch = fixture.admin.keep(file);
+    let mut watch = fixture.admin.reconcile(file);
     let mut events = fixture.run_for(&mut watch, HOUR).await;
     fixture.release_machines(&spares);
     events += &fixture.run_for(&mut watch, HOUR).await;

@@ -7,7 +7,7 @@ use std::task::Poll;
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use lifecycle_driver::{ApplyOptions, ClusterApiDriver, Driver, Operation};
 use maas_client::{Client, EventFilter, MachineFilter};
 use sdk_transport::{Error, ErrorKind};
@@ -81,7 +81,7 @@ fn cluster_api_document(task: Task) -> ClusterDocument {
     cluster
 }
 
-fn pools_document(task: Task) -> PoolsFile {
+fn pools_document(task: Task) -> PoolsDocument {
     match task {
         Task::Change => storage_pool(4, "a: 2"),
         _ => storage_pool(3, "a: 1"),
@@ -345,7 +345,7 @@ async fn run_lifecycle_beside_other_user(seed: u64) -> Result<(), String> {
     let own = members_of("admin");
     let keep = PoolDriver::new(maas_client(testbed)).watch(watch_options());
     tokio::select! {
-        ended = keep.keep(pools_document(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
+        ended = keep.reconcile(pools_document(Task::Change)).finish() => return Err(format!("watch: {ended:?}")),
         () = act_as_other_user(testbed, seed + 1) => {}
     }
     let theirs = members_of("user1");

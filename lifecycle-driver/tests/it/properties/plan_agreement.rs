@@ -7,11 +7,12 @@ use std::iter::from_fn;
 use lifecycle_core::spec::{ClusterDocument, POOLS_FIELDS};
 use lifecycle_core::{Plan, Verb};
 use lifecycle_driver::any::{AnyDocument, offline_preview::OfflinePreview};
-use lifecycle_driver::pools::PoolsFile;
-use lifecycle_driver::{ApplyOptions, ClusterPreview, Figure, Problem, UpdateOptions};
+use lifecycle_driver::pools::PoolsDocument;
+use lifecycle_driver::{ApplyOptions, ClusterPreview, Figure, Problem};
 use serde_json::{Value, json};
 
 use crate::support::case_runners::assert_all_passed;
+use crate::support::event_collection::{differences_from_plan, run_with_events};
 use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::field_edits::{
     cluster_schema_fields, full_document, parse_cluster, with_changed_field,
@@ -199,11 +200,10 @@ async fn palette_plans_and_runs_agree() {
             .await
             .is_some()
         {
-            let updated = driver
-                .update(&after, &UpdateOptions::new().approve_repave(true))
-                .await
-                .unwrap();
-            let mut differences = updated.comparison.differences;
+            let approved = ApplyOptions::new().approve_repave(true);
+            let (applied, events) = run_with_events(driver.apply(&after, &approved)).await;
+            applied.unwrap();
+            let mut differences = differences_from_plan(&events);
             differences.retain(|it| it.figure != Figure::Duration);
             comparisons.add(&field, "run differs by", &differences, &Vec::new());
             (testbed, driver) = start().await;
@@ -295,7 +295,8 @@ fn pool_edit(field: &str) -> Value {
 #[tokio::test(start_paused = true)]
 async fn machine_pool_plans_and_runs_agree() {
     let before = json!({"name": "lab", "pools": [{"name": "web", "size": 2, "image": "ubuntu/jammy", "machines": {"resource_pool": "pool-a", "availability_zones": ["default"]}}]});
-    let file = |document: &Value| PoolsFile::parse(&document.to_string(), "pools.json").unwrap();
+    let file =
+        |document: &Value| PoolsDocument::parse(&document.to_string(), "pools.json").unwrap();
     let mut comparisons = Comparisons::default();
     // These fields need a running system, which the plan assumes to be healthy.
     let is_edited = |field: &&str| {
@@ -365,7 +366,7 @@ async fn machine_pool_plans_and_runs_agree() {
     comparisons.finish(100);
 }
 
-async fn run_pool(lab: &PoolsFixture, file: &PoolsFile) -> Option<PoolOutcome> {
+async fn run_pool(lab: &PoolsFixture, file: &PoolsDocument) -> Option<PoolOutcome> {
     let count = |statuses: &[&str]| {
         let machines = lab.testbed.region().machines().into_iter();
         i64::try_from(

@@ -30,7 +30,7 @@ fn incomplete_plans(field: &str, preview: &ClusterPreview) -> Vec<SavedPlan> {
     else {
         return Vec::new();
     };
-    let settings = plan.settings().unwrap();
+    let settings = plan.settings.as_ref().unwrap();
     assert!(!settings.is_empty(), "the saved plan omits {field}");
 
     let without = |path: &String| {

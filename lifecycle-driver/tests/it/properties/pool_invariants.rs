@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use lifecycle_core::MachineSet;
 use lifecycle_driver::ObservedNode;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use testbed::Testbed;
 use testbed::maas::MachineChange;
 use tokio::sync::broadcast::Receiver;
@@ -16,7 +16,7 @@ const SIZE: u32 = 4;
 const PARALLEL: u32 = 2;
 
 /// A `same_machine` pool that is redeployed two machines at a time and preserves one disk.
-fn pool_document(text: &str) -> PoolsFile {
+fn pool_document(text: &str) -> PoolsDocument {
     let mut file = storage_pool(SIZE, text);
     let pool = &mut file.document.pools[0];
     pool.max_parallel = PARALLEL;

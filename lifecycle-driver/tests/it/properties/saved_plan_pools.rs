@@ -1,7 +1,7 @@
 //! Saved plans for machine pools: a run makes only the planned changes, or fails.
 
 use lifecycle_core::{Code, Pct};
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, ServiceOptions};
 use lifecycle_driver::{PLAN_CHANGED, SavedPlan, TOO_MANY_LOST};
 use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
@@ -10,7 +10,7 @@ use crate::support::fault_injection::fail_next_deploy;
 use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 use crate::support::request_history::write_requests;
 
-async fn saved_plan_for(driver: &PoolDriver, file: &PoolsFile) -> SavedPlan {
+async fn saved_plan_for(driver: &PoolDriver, file: &PoolsDocument) -> SavedPlan {
     let preview = driver.preview(file).await.unwrap();
     preview.agreement.unwrap()
 }
@@ -180,7 +180,7 @@ async fn release_limit_blocks_a_change_that_replaces_the_whole_pool() {
 async fn mismatched_or_tampered_saved_plan_is_rejected() {
     let (_testbed, driver, client) = start_region().await;
     let plan = saved_plan_for(&driver, &storage_pool(1, "a: 1")).await;
-    let refused = async |plan: &SavedPlan, file: &PoolsFile| {
+    let refused = async |plan: &SavedPlan, file: &PoolsDocument| {
         let error = driver.clone().plan(plan).apply(file).await.unwrap_err();
         assert_eq!(error.kind(), ErrorKind::InvalidInput);
         error.message().to_owned()

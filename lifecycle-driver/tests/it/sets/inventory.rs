@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use lifecycle_driver::{ApplyOptions, PoolDriver, RESERVED_MACHINE, SetOptions};
 use serde_json::{Value, json};
 use testbed::Testbed;
@@ -99,7 +99,7 @@ async fn reserve_machine(testbed: &Testbed) -> Value {
         pool["rolling_update"] = "contract_first".into();
         document
     };
-    let file = |series| PoolsFile::parse(&document(series).to_string(), "store.json").unwrap();
+    let file = |series| PoolsDocument::parse(&document(series).to_string(), "store.json").unwrap();
     driver.apply(&file("jammy")).await.unwrap();
 
     let is_released = || {
@@ -129,9 +129,9 @@ async fn palette_is_not_sent_to_a_reserved_machine() {
     ] {
         let preview = site.preview(&documents).await;
         assert_eq!(blocker_codes(&preview)[0].1, RESERVED_MACHINE, "{preview}");
-        let despite_blockers = approved().ignore_blockers(true);
+        let ignoring_blockers = approved().ignore_blockers(true);
         site.assert_refused(
-            site.apply_with(&documents, &despite_blockers).await,
+            site.apply_with(&documents, &ignoring_blockers).await,
             RESERVED_MACHINE,
         );
     }

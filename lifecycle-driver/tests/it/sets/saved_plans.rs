@@ -113,7 +113,7 @@ async fn plan_has_neither_a_secret_nor_a_checksum_that_reveals_it() {
             .documents
             .into_iter()
             .map(|it| it.agreement.unwrap());
-        Vec::from_iter(plans.map(|it| it.settings().unwrap().clone()))
+        Vec::from_iter(plans.map(|it| it.settings.as_ref().unwrap().clone()))
     };
 
     assert_eq!(

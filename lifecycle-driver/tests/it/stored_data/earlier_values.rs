@@ -1,6 +1,6 @@
 //! A saved plan with `earlier_values` and keyed digests.
 
-use lifecycle_driver::{ApplyOptions, ClusterFile, PLAN_CHANGED};
+use lifecycle_driver::{ApplyOptions, ClusterDocument, PLAN_CHANGED};
 
 use super::fixture::{edit_plan, read_field, read_plan};
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
@@ -10,7 +10,7 @@ const NAME: &str = "57d45a7a/saved-plan-earlier-values";
 #[tokio::test]
 async fn stored_plan_overwrites_only_its_earlier_values() {
     let lab = ProfilesFixture::start().await;
-    let parse = |text: &str| ClusterFile::parse(text, "cluster.yaml").unwrap();
+    let parse = |text: &str| ClusterDocument::parse(text, "cluster.yaml").unwrap();
     let [before, after]: [String; 2] =
         ["/applied_document", "/document"].map(|pointer| read_field(NAME, pointer));
     let options = ApplyOptions::new();

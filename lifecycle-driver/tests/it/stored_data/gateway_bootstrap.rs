@@ -1,5 +1,6 @@
 //! The objects that an interrupted installation of a gateway left in its bootstrap cluster.
 
+use lifecycle_driver::ApplyOptions;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -19,14 +20,13 @@ async fn installation_resumes_with_the_stored_pairing_code() {
     let mut lab = ProfilesFixture::start().await;
     let folder = tempfile::tempdir().unwrap();
     let (_server, cluster) = serve_bootstrap_cluster(&mut lab, folder.path()).await;
-    let (gateway, positions, _) =
-        read_checked_gateway(&read_field::<String>(NAME, "/document")).unwrap();
+    let (gateway, _, _) = read_checked_gateway(&read_field::<String>(NAME, "/document")).unwrap();
     let install = |minutes: u64| {
         let driver = lab
             .driver
             .clone()
             .timeout(Duration::from_secs(minutes * 60));
-        driver.install_gateway(&gateway, &positions, "unused.yaml")
+        driver.apply(&gateway, &ApplyOptions::new())
     };
 
     // Palette knows only the codes that it has issued, so one of them replaces the recorded code.

@@ -1,4 +1,4 @@
-//! The data that commit 795c9fb8 and later releases have stored, in `tests/fixtures/stored-data-*`, keeps its meaning.
+//! The stored data in `tests/fixtures/stored-data-*` keeps its meaning.
 
 mod approved_upgrade;
 mod earlier_values;

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use lifecycle_driver::any::AnyDocument;
-use lifecycle_driver::{ApplyOptions, ClusterFile, DocumentSet, PLAN_CHANGED, SetOptions, SetPlan};
+use lifecycle_driver::{
+    ApplyOptions, ClusterDocument, DocumentSet, PLAN_CHANGED, SetOptions, SetPlan,
+};
 use serde_json::{Value, json};
 
 use super::fixture::{edit_plan, move_plan, read_field, read_plan};
@@ -19,7 +21,9 @@ async fn stored_plan_covers_its_settings_and_no_others() {
     let lab = ProfilesFixture::start().await;
     let [before, after] = ["/applied_document", "/document"].map(|pointer| {
         let text: String = read_field(SETTINGS, pointer);
-        ClusterFile::parse(&text, "cluster.yaml").unwrap().document
+        ClusterDocument::parse(&text, "cluster.yaml")
+            .unwrap()
+            .document
     });
     let options = ApplyOptions::new();
     let mut described = before.clone();

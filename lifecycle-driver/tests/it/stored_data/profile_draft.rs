@@ -1,6 +1,6 @@
 //! The drafts that `apply` made from profile documents with `patch`, `append` and `presets`.
 
-use lifecycle_driver::ProfileFile;
+use lifecycle_driver::ProfileDocument;
 
 use super::fixture::{read_field, read_plan};
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, call};
@@ -9,15 +9,15 @@ use crate::support::request_history::write_summaries;
 const NAME: &str = "profile-draft";
 
 /// Creates the draft, and returns its document and UID.
-async fn load_draft(lab: &ProfilesFixture) -> (ProfileFile, String) {
+async fn load_draft(lab: &ProfilesFixture) -> (ProfileDocument, String) {
     let request = read_field(NAME, "/create_request");
     let created = call(&lab.palette, "POST", "/v1/clusterprofiles", request).await;
     let text: String = read_field(NAME, "/document");
-    let file = ProfileFile::parse(&text, "profile.yaml").unwrap();
+    let file = ProfileDocument::parse(&text, "profile.yaml").unwrap();
     (file, created["uid"].as_str().unwrap().to_owned())
 }
 
-async fn assert_up_to_date(lab: &ProfilesFixture, file: &ProfileFile) {
+async fn assert_up_to_date(lab: &ProfilesFixture, file: &ProfileDocument) {
     lab.testbed.history().clear();
     assert_eq!(lab.driver.apply_profile(file).await.unwrap().changes, []);
     assert_eq!(write_summaries(&lab.testbed), [""; 0]);
@@ -63,7 +63,11 @@ async fn presets_and_append_still_produce_the_stored_values() {
         .unwrap();
 
     let text: String = read_field(EDITED, "/document");
-    assert_up_to_date(&lab, &ProfileFile::parse(&text, "profile.yaml").unwrap()).await;
+    assert_up_to_date(
+        &lab,
+        &ProfileDocument::parse(&text, "profile.yaml").unwrap(),
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -71,7 +75,7 @@ async fn profile_with_secret_names_keeps_its_stored_digests() {
     const SECRETS: &str = "57d45a7a/profile-secrets";
     let request: serde_json::Value = read_field(SECRETS, "/create_request");
     let text: String = read_field(SECRETS, "/document");
-    let file = ProfileFile::parse(&text, "profile.yaml").unwrap();
+    let file = ProfileDocument::parse(&text, "profile.yaml").unwrap();
 
     let lab = ProfilesFixture::start().await;
     let created = call(&lab.palette, "POST", "/v1/clusterprofiles", request.clone()).await;

@@ -1,8 +1,8 @@
 //! Saved plans that replace both machines of a pool, and both nodes of a cluster.
 
 use jiff::Timestamp;
-use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{ApplyOptions, ClusterFile, PLAN_CHANGED};
+use lifecycle_core::spec;
+use lifecycle_driver::{ApplyOptions, ClusterDocument, PLAN_CHANGED};
 
 use super::fixture::{edit_plan, read, read_field, read_plan};
 use crate::support::profiles_fixture::ProfilesFixture;
@@ -53,9 +53,11 @@ async fn stored_pools_plan_does_not_cover_later_installations() {
     assert_eq!(lab.count_requests("release"), 0);
 }
 
-fn read_cluster_document(pointer: &str) -> ClusterDocument {
+fn read_cluster_document(pointer: &str) -> spec::ClusterDocument {
     let text: String = read_field(CLUSTER, pointer);
-    ClusterFile::parse(&text, "cluster.yaml").unwrap().document
+    ClusterDocument::parse(&text, "cluster.yaml")
+        .unwrap()
+        .document
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 
 use super::fixture::read;
 use crate::support::request_history::write_requests;
@@ -16,7 +16,7 @@ async fn stored_member_stays_when_its_secret_is_missing_or_rotated() {
     let lab = stored.load().await;
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("pools.yaml");
-    let mut file = PoolsFile::parse(&stored.document, path.to_str().unwrap()).unwrap();
+    let mut file = PoolsDocument::parse(&stored.document, path.to_str().unwrap()).unwrap();
 
     let nodes = lab.admin.apply(&file).await.unwrap().look.nodes;
     assert_eq!(nodes.len(), 1);

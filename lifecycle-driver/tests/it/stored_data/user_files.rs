@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 
 use super::fixture::read_field;
 use crate::support::pools_fixture::PoolsFixture;
@@ -20,7 +20,8 @@ async fn stored_files_pause_and_scale_pools_without_members() {
             .await
             .unwrap();
     }
-    let file = PoolsFile::parse(&read_field::<String>(NAME, "/document"), "pools.yaml").unwrap();
+    let file =
+        PoolsDocument::parse(&read_field::<String>(NAME, "/document"), "pools.yaml").unwrap();
 
     assert_eq!(lab.user.apply(&file).await.unwrap_err().code(), "E_PAUSED");
     lab.user.resume("lab").await.unwrap();

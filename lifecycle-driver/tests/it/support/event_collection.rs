@@ -1,6 +1,6 @@
 //! Helpers that run an operation and collect its events.
 
-use lifecycle_driver::{EventKind, Operation};
+use lifecycle_driver::{Difference, EventKind, Operation};
 use sdk_transport::Error;
 
 /// Runs an operation to completion, and returns its result and events.
@@ -12,6 +12,15 @@ pub(crate) async fn run_with_events<T>(
         events.push(event.kind);
     }
     (operation.finish().await, events)
+}
+
+/// Returns the figures in which a run has differed from its plan.
+pub(crate) fn differences_from_plan(events: &[EventKind]) -> Vec<Difference> {
+    let differences = events.iter().filter_map(|event| match event {
+        EventKind::Difference { difference } => Some(difference.clone()),
+        _ => None,
+    });
+    differences.collect()
 }
 
 pub(crate) fn format_events(events: &[EventKind]) -> String {

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use lifecycle_core::Verb;
-use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsDocument};
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
@@ -40,14 +40,14 @@ pub(crate) fn adopts_members() -> bool {
 }
 
 /// Creates a document's pools. A repeated test deploys the planned machines by hand and adopts them.
-pub(crate) async fn create_pools(testbed: &Testbed, driver: &PoolDriver, file: &PoolsFile) {
+pub(crate) async fn create_pools(testbed: &Testbed, driver: &PoolDriver, file: &PoolsDocument) {
     if adopts_members() {
         Box::pin(adopt_planned_machines(testbed, driver, file)).await;
     }
     driver.apply(file).await.unwrap();
 }
 
-async fn adopt_planned_machines(testbed: &Testbed, driver: &PoolDriver, file: &PoolsFile) {
+async fn adopt_planned_machines(testbed: &Testbed, driver: &PoolDriver, file: &PoolsDocument) {
     let region = testbed.region();
     let mut by_pool: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut missing = file.clone();

@@ -26,6 +26,7 @@ pub(crate) mod shared_set_up;
 pub(crate) mod simulated_time;
 pub(crate) mod status_summary;
 pub(crate) mod stored_data;
+pub(crate) mod submission;
 pub(crate) mod virtual_network;
 pub(crate) mod waiting_load;
 pub(crate) mod workers_fixture;

@@ -1,9 +1,9 @@
 //! Fixture for Palette tests: a testbed, a driver and a client.
 
+use lifecycle_driver::ApplyOptions;
 use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_driver::Driver;
 use testbed::{Testbed, TestbedBuilder};
 
@@ -85,7 +85,7 @@ pub(crate) async fn create_cluster(fixture: &PaletteFixture, document: &ClusterD
 async fn create_on(testbed: &Testbed, document: &ClusterDocument) {
     let seldom = simulated_time::watch_options().interval(Duration::from_secs(900));
     let driver = simulated_time::palette_driver(testbed).watch(seldom);
-    let created = driver.create(document, &Positions::default());
+    let created = driver.apply(document, &ApplyOptions::new());
     created.await.unwrap();
 }
 

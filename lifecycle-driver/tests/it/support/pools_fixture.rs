@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 use std::time::Duration;
 
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use lifecycle_driver::{Operation, WatchOptions};
 use maas_client::{AllocateOptions, Client, Machine, MachineFilter, MachineUpdate, NodeStatus};
 
@@ -29,11 +29,11 @@ pub(crate) struct PoolsFixture {
 }
 
 /// The document `lab` with one pool, `web`. `fields` are added to the pool in YAML flow style.
-pub(crate) fn lab_document(size: u32, series: &str, fields: &str) -> PoolsFile {
+pub(crate) fn lab_document(size: u32, series: &str, fields: &str) -> PoolsDocument {
     let text = format!(
         "schema_version: 1\nname: lab\npools:\n  - {{name: web, size: {size}, image: ubuntu/{series}, {fields}}}\n"
     );
-    PoolsFile::parse(&text, "pools.yaml").unwrap()
+    PoolsDocument::parse(&text, "pools.yaml").unwrap()
 }
 
 impl PoolsFixture {
@@ -183,12 +183,12 @@ pub(crate) fn driver_and_client_with_key(testbed: &Testbed, key: &str) -> (PoolD
     (PoolDriver::new(client.clone()).watch(watch), client)
 }
 
-pub(crate) fn storage_pool(storage: u32, user_data: &str) -> PoolsFile {
+pub(crate) fn storage_pool(storage: u32, user_data: &str) -> PoolsDocument {
     let text = format!(
         "schema_version: 1\nname: lab\npools:\n  - name: storage\n    size: {storage}\n    machines: {{resource_pool: pool-a}}\n    \
          image: ubuntu/jammy\n    rolling_update: contract_first\n    user_data: |\n      #cloud-config\n      {user_data}\n"
     );
-    PoolsFile::parse(&text, "pools.yaml").unwrap()
+    PoolsDocument::parse(&text, "pools.yaml").unwrap()
 }
 
 /// The machines that the document `lab` has allocated or adopted, sorted by hostname.
@@ -215,7 +215,7 @@ pub(crate) async fn allocated_hostnames(client: &Client) -> BTreeSet<String> {
 }
 
 /// A `same_machine` pool in the resource pool `store`, with `text` as its cloud-config, that preserves `disk`.
-pub(crate) fn disk_preserving_pool(size: u32, text: &str, disk: &str) -> PoolsFile {
+pub(crate) fn disk_preserving_pool(size: u32, text: &str, disk: &str) -> PoolsDocument {
     let mut file = storage_pool(size, text);
     let pool = &mut file.document.pools[0];
     pool.same_machine = true;

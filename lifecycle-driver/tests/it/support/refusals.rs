@@ -1,7 +1,7 @@
 //! The ways in which a command on the machine pools `lab` can be refused before it starts.
 
 use lifecycle_core::{MachineSet, Pct};
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use lifecycle_driver::{IN_MAINTENANCE, PLAN_CHANGED, TOO_MANY_LOST};
 use maas_client::Client;
 
@@ -32,7 +32,7 @@ impl Refusal {
         self,
         driver: PoolDriver,
         maas: &Client,
-        file: &PoolsFile,
+        file: &PoolsDocument,
         bystander: &str,
     ) {
         let mut edited = file.clone();

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use maas_client::{CreateTag, MachineUpdate, UpdateTagNodes};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use super::pools_fixture::{HOUR, PoolsFixture};
 use super::simulated_time::{maas_client, maas_client_with_key, testbed_builder, watch_options};
 
-/// The machines of the document `lab`, as an earlier build left them.
+/// The machines of the document `lab`, as a fixture has them.
 #[derive(Deserialize)]
 pub(crate) struct StoredPools {
     time: Timestamp,
@@ -62,8 +62,8 @@ impl StoredPools {
         read_stored_data(name)
     }
 
-    pub(crate) fn document(&self) -> PoolsFile {
-        PoolsFile::parse(&self.document, "pools.yaml").unwrap()
+    pub(crate) fn document(&self) -> PoolsDocument {
+        PoolsDocument::parse(&self.document, "pools.yaml").unwrap()
     }
 
     pub(crate) fn hostnames(&self) -> Vec<String> {

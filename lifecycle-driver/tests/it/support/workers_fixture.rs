@@ -5,7 +5,7 @@ use std::future::Future;
 use std::pin::Pin;
 use std::time::Duration;
 
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use lifecycle_driver::{ObservedNode, Operation};
 use maas_client::{AllocateOptions, Client, MachineFilter, NodeStatus};
 use sdk_transport::Error;
@@ -29,7 +29,7 @@ pub(crate) struct WorkersFixture {
     pub(crate) testbed: Testbed,
     pub(crate) maas: Client,
     pub(crate) kubernetes: FakeKubernetes,
-    pub(crate) file: PoolsFile,
+    pub(crate) file: PoolsDocument,
     /// The hostnames of the first members, sorted.
     pub(crate) names: Vec<String>,
     _folder: TempDir,
@@ -58,7 +58,7 @@ impl WorkersFixture {
         );
         let path = folder.path().join("pools.yaml");
         let mut fixture = Self {
-            file: PoolsFile::parse(&text, path.to_str().unwrap()).unwrap(),
+            file: PoolsDocument::parse(&text, path.to_str().unwrap()).unwrap(),
             names: Vec::new(),
             testbed,
             maas,
@@ -72,7 +72,7 @@ impl WorkersFixture {
         fixture
     }
 
-    /// Loads the machines and Node objects that an earlier build left.
+    /// Loads the machines and Node objects of a fixture.
     pub(crate) async fn load(stored: &StoredPools, nodes: BTreeMap<String, Value>) -> Self {
         let lab = stored.load().await;
         let kubernetes = FakeKubernetes::start().await;
@@ -84,7 +84,7 @@ impl WorkersFixture {
         kubernetes.write_kubeconfig(&folder.path().join("workers.kubeconfig"));
         let path = folder.path().join("pools.yaml");
         Self {
-            file: PoolsFile::parse(&stored.document, path.to_str().unwrap()).unwrap(),
+            file: PoolsDocument::parse(&stored.document, path.to_str().unwrap()).unwrap(),
             names: stored.hostnames(),
             testbed: lab.testbed,
             maas: lab.maas,
@@ -122,7 +122,7 @@ impl WorkersFixture {
     }
 
     /// Returns the document with another size or image.
-    pub(crate) fn edited(&self, size: u32, series: &str) -> PoolsFile {
+    pub(crate) fn edited(&self, size: u32, series: &str) -> PoolsDocument {
         let mut file = self.file.clone();
         let pool = &mut file.document.pools[0];
         pool.size = size;

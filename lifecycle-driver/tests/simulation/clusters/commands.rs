@@ -4,12 +4,11 @@ use std::fmt::Display;
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
 use lifecycle_driver::{
     ApplyOptions, ClusterPreview, Created, Driver, Operation, ReplaceOptions, SavedPlan,
-    UpdateOptions, WatchOptions,
+    WatchOptions,
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
@@ -141,6 +140,7 @@ impl Session {
         let mut driver =
             driver
                 .without_maas(access == Access::WithoutMaas)
+                .gateway_manifest(lab.folder.path().join("gateway-manifest.yaml"))
                 .fail_fast(connection.process.is_multiple_of(3))
                 .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
                 .watch(WatchOptions::new().interval(2 * MINUTE).timeout(
@@ -286,8 +286,6 @@ impl Session {
             gateway,
             ..
         } = self;
-        let positions = &Positions::default();
-        let manifest = self.lab.folder.path().join("gateway-manifest.yaml");
         let options = |apply: Apply| ApplyOptions::new().approve_repave(apply.approve);
         if matches!(self.command, Command::AcceptUpdates(_) | Command::Inspect)
             && let Some(result) = self.run_forgery().await
@@ -302,12 +300,9 @@ impl Session {
                     .await
             }
             Command::ApplyGateway(apply) => {
-                self.show_plan(driver.preview_gateway(gateway, positions))
-                    .await;
-                self.finish_work(GATEWAY, || {
-                    driver.apply_gateway(gateway, positions, manifest, &options(apply))
-                })
-                .await
+                self.show_plan(driver.preview(gateway)).await;
+                self.finish_work(GATEWAY, || driver.apply(gateway, &options(apply)))
+                    .await
             }
             Command::Scale(size) => {
                 let pool = Some(&*cluster.workers[0].name);
@@ -330,32 +325,13 @@ impl Session {
                 })
                 .await
             }
-            Command::Create => {
-                self.finish_work(CLUSTER, || driver.create(cluster, positions))
-                    .await
-            }
-            Command::Submit => self.finish(|| driver.submit(cluster, positions)).await,
-            Command::UpdateWithoutAsking => {
-                self.finish_work(CLUSTER, || {
-                    driver.update(cluster, &UpdateOptions::default().approve_repave(true))
-                })
-                .await
-            }
-            Command::InstallGateway => {
-                self.finish_work(GATEWAY, || {
-                    driver.install_gateway(gateway, positions, manifest)
-                })
-                .await
-            }
             Command::SavePlan(Subject::Cluster) => self.save_plan(
                 Command::Apply(Apply::default()),
                 self.plan(driver.preview(cluster)).await?.agreement,
             ),
             Command::SavePlan(Subject::Gateway) => self.save_plan(
                 Command::ApplyGateway(Apply::default()),
-                self.plan(driver.preview_gateway(gateway, positions))
-                    .await?
-                    .agreement,
+                self.plan(driver.preview(gateway)).await?.agreement,
             ),
             Command::SaveDeletionPlan => self.save_plan(
                 Command::Delete,
@@ -493,10 +469,8 @@ impl Session {
             gateway,
             ..
         } = self;
-        let positions = &Positions::default();
         driver.check(cluster).await;
-        driver.preflight(cluster, positions).await;
-        driver.preflight_gateway(gateway, positions).await;
+        driver.check(gateway).await;
         driver.gateway_status(GATEWAY).await.ok();
         driver.preview_delete_gateway(GATEWAY).await.ok();
         driver.preview_abort(CLUSTER).await.ok();
@@ -522,7 +496,7 @@ impl Session {
         self.follow(GATEWAY, || driver.follow_gateway(GATEWAY))
             .await;
         driver
-            .describe_plan(&driver.preview_update(cluster).await?.plan)
+            .describe_plan(&driver.preview(cluster).await?.plan)
             .await
             .map(drop)
     }

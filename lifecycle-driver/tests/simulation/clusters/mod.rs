@@ -104,11 +104,12 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
         }
         Action::User(UserAction::Recreate) => {
             users.run(Command::Delete).await;
-            users.start(Command::Create).await;
+            users.start(Command::Apply(Apply::default())).await;
         }
         Action::User(UserAction::ResubmitAndAbort) => {
             users.run(Command::Delete).await;
-            users.run(Command::Submit).await;
+            users.start(Command::Apply(Apply::default())).await;
+            tokio::time::sleep(MINUTE).await;
             users.start(Command::Abort).await;
         }
         Action::User(UserAction::DeleteStuckCluster) => {

@@ -1,6 +1,6 @@
 //! The user's profile document, and the commands that take it.
 
-use lifecycle_driver::ProfileFile;
+use lifecycle_driver::ProfileDocument;
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -91,8 +91,8 @@ pub(super) fn edit(lab: &Lab, edit: &Edit) {
     );
 }
 
-fn parse(profile: &Value) -> ProfileFile {
-    ProfileFile::parse(&profile.to_string(), "profile.yaml").unwrap()
+fn parse(profile: &Value) -> ProfileDocument {
+    ProfileDocument::parse(&profile.to_string(), "profile.yaml").unwrap()
 }
 
 impl Session {

@@ -141,11 +141,6 @@ impl Access {
 pub(crate) enum Command {
     Apply(Apply),
     ApplyGateway(Apply),
-    /// The lower-level methods, which ask for less approval.
-    Create,
-    Submit,
-    UpdateWithoutAsking,
-    InstallGateway,
     SavePlan(Subject),
     SaveDeletionPlan,
     /// Runs the command of the last saved plan, with the document of that time.
@@ -327,7 +322,7 @@ fn commands() -> Vec<Source<Command>> {
         one_of(3, &[limited(0), limited(1), limited(2)]),
         one_of(
             2,
-            &[Create, Submit, UpdateWithoutAsking, UpdateWithoutAsking],
+            &[Apply(self::Apply::default()), Apply(self::Apply::APPROVED)],
         ),
         one_of(
             8,
@@ -346,7 +341,16 @@ fn commands() -> Vec<Source<Command>> {
         one_of(3, &self::Replace::ALL.map(Replace)),
         one_of(3, &[Describe, Inspect]),
         one_of(1, &Remote::ALL.map(Elsewhere)),
-        one_of(3, &[Delete, Delete, Abort, ForceDelete, Submit]),
+        one_of(
+            3,
+            &[
+                Delete,
+                Delete,
+                Abort,
+                ForceDelete,
+                Apply(self::Apply::default()),
+            ],
+        ),
     ]
 }
 
@@ -355,7 +359,7 @@ fn gateway_steps() -> Source<Action> {
     let commands = [
         ApplyGateway(self::Apply::default()),
         ApplyGateway(self::Apply::APPROVED),
-        InstallGateway,
+        ApplyGateway(self::Apply::APPROVED),
         SavePlan(Subject::Gateway),
         ResizeGateway(1),
         ResizeGateway(3),

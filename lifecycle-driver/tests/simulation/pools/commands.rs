@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use lifecycle_core::{MachineSet, Pct, Verb};
-use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{
+    AdoptOptions, PoolDriver, PoolsDocument, RepairOptions, ServiceOptions,
+};
 use lifecycle_driver::{Operation, SavedPlan, WatchOptions};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
@@ -91,7 +93,7 @@ struct Session {
     connection: Arc<Connection>,
     driver: PoolDriver,
     document: Arc<Document>,
-    file: PoolsFile,
+    file: PoolsDocument,
     hostname: String,
     saved_plan: Option<(Purpose, SavedPlan)>,
 }
@@ -283,10 +285,8 @@ impl Session {
         let pool = service
             .pool
             .and_then(|index| self.document.pools().nth(index));
-        options.pools.extend(pool.map(|it| it.name().to_owned()));
-        options
-            .machines
-            .extend(service.machine.map(|_| self.hostname.clone()));
+        options.pools = pool.map(|it| vec![it.name().to_owned()]);
+        options.machines = service.machine.map(|_| vec![self.hostname.clone()]);
         options
     }
 

@@ -1,7 +1,7 @@
 //! The user's pools document, and random edits of it. The checker reads it as JSON, without the driver's types.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use serde_json::{Value, json};
 
 use super::host::Host;
@@ -193,7 +193,7 @@ impl Document {
             path => set(&mut json, path, &edit.to),
         }
         let document = Self(json);
-        PoolsFile::parse(&document.text(), "")
+        PoolsDocument::parse(&document.text(), "")
             .is_ok()
             .then_some(document)
     }

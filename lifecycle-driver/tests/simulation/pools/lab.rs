@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use http::Response;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use maas_client::Client;
 use serde_json::json;
 use tempfile::TempDir;
@@ -123,8 +123,8 @@ impl Lab {
         self.folder.path().join("pools.yaml")
     }
 
-    pub(super) fn parse(&self, document: &Document) -> PoolsFile {
-        PoolsFile::parse(&document.text(), self.document_path().to_str().unwrap()).unwrap()
+    pub(super) fn parse(&self, document: &Document) -> PoolsDocument {
+        PoolsDocument::parse(&document.text(), self.document_path().to_str().unwrap()).unwrap()
     }
 
     pub(super) fn save_document(&self, document: Document) {

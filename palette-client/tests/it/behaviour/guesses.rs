@@ -43,9 +43,8 @@ fn advice_names_current_calls_and_options() {
                         .iter()
                         .find(|block| block.accessor == Some(accessor))
                         .unwrap();
-                    let mut calls = all_calls()
-                        .filter(|(class, call)| *class == block.class && call.function == *method);
-                    calls.any(|(_, call)| call.superseded_by().is_none())
+                    all_calls()
+                        .any(|(class, call)| class == block.class && call.function == *method)
                         && block.keys.is_empty() == (accessor == resource)
                 }
                 (Suggestion::Option(name), Subject::Option(operations))

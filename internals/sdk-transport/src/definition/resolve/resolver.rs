@@ -86,16 +86,6 @@ impl NameResolver {
         }
     }
 
-    /// The former name of [`prepare_retry`](Self::prepare_retry).
-    #[doc(hidden)]
-    pub async fn is_named<A: Api, T>(
-        &mut self,
-        client: &A,
-        answer: &Result<T, Error>,
-    ) -> Result<bool, Error> {
-        self.prepare_retry(client, answer).await
-    }
-
     /// Makes the handle refer to the same object from now on, even after its deletion.
     fn remember_handle_ids<A: Api>(&self, client: &A) {
         for ids in &self.handle_ids {

@@ -142,10 +142,7 @@ async fn delete_unused_cloud_account(
         }
         Err(error) => {
             report.report_poll_failure(&error);
-            return Some(Leftover {
-                resource: account.clone(),
-                detail: error.message().to_owned(),
-            });
+            return Some(Leftover::new(account.clone(), error.message().to_owned()));
         }
     }
 

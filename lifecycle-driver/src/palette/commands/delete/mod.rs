@@ -513,9 +513,11 @@ async fn find_undeleted_cluster(
     let found = none_if_unavailable(find_cluster(&context.palette, name).await)?.flatten();
     let leftover =
         found.filter(|found| found.uid != deleted_uid && found.state() != ClusterState::Deleted);
-    Ok(leftover.map(|found| Leftover {
-        resource: Resource::cluster(name, Some(found.uid)),
-        detail: format!("still exists in state {}", found.state),
+    Ok(leftover.map(|found| {
+        Leftover::new(
+            Resource::cluster(name, Some(found.uid)),
+            format!("still exists in state {}", found.state),
+        )
     }))
 }
 

@@ -1,6 +1,5 @@
 //! Turns the pack edits in a cluster document into complete pack values, which is all that later steps see.
 
-use lifecycle_core::spec::PackOverride;
 use palette_client::{Client, ClusterProfile, PackType, has_masked_value};
 use sdk_transport::Error;
 
@@ -44,18 +43,11 @@ pub(crate) async fn expand_patches(
     profile: &ClusterProfile,
     attached: Option<&AttachedProfile>,
 ) -> Result<Vec<Problem>, Error> {
-    let patches = std::mem::take(&mut entry.desired.patches);
-    let appends = std::mem::take(&mut entry.desired.appends);
-    let presets = std::mem::take(&mut entry.desired.presets);
-    for name in patches.keys().chain(appends.keys()).chain(presets.keys()) {
-        if entry.desired.packs.iter().all(|pack| pack.name != *name) {
-            entry.desired.packs.push(PackOverride::new(name, ""));
-        }
-    }
-
     let replaced = attached.filter(|attached| attached.copy.uid != profile.metadata.uid);
     let mut problems = Vec::new();
     for (index, own) in entry.desired.packs.iter_mut().enumerate() {
+        let presets = std::mem::take(&mut own.presets);
+        let (patch, append) = (own.patch.take(), own.append.take());
         // The comparison reports an unknown pack.
         let Some(pack) = published_packs(profile)
             .iter()
@@ -65,7 +57,7 @@ pub(crate) async fn expand_patches(
         };
 
         let mut pack = pack.clone();
-        if presets.contains_key(&own.name) {
+        if !presets.is_empty() {
             pack.presets = palette.pack_presets(&pack).await?;
         }
 
@@ -75,10 +67,10 @@ pub(crate) async fn expand_patches(
             stored: attached
                 .and_then(|attached| attached.pack(&pack.name))
                 .map_or("", |stored| &stored.values),
-            values: Some(&*own.values).filter(|values| !values.is_empty()),
-            presets: presets.get(&own.name).map_or(&[], Vec::as_slice),
-            patch: patches.get(&own.name),
-            append: appends.get(&own.name),
+            values: own.values.as_deref().filter(|values| !values.is_empty()),
+            presets: &presets,
+            patch: patch.as_ref(),
+            append: append.as_ref(),
         };
         problems.extend(replaced.and_then(|old| {
             values.outdated_values_warning(
@@ -95,7 +87,7 @@ pub(crate) async fn expand_patches(
             {
                 problems.push(values.edit_error(field, "Palette does not return its values"));
             }
-            _ => own.values = values.evaluate(&mut problems),
+            _ => own.values = Some(values.evaluate(&mut problems)),
         }
     }
     Ok(problems)

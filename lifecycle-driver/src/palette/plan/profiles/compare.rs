@@ -130,7 +130,8 @@ impl<'a> ProfileComparison<'a> {
                 continue;
             };
 
-            self.check_variables_are_defined(&path, pack, &own.values);
+            let values = own.values.as_ref().unwrap_or(&pack.values);
+            self.check_variables_are_defined(&path, pack, values);
 
             let version = pack.resolved_version();
             if let Some(tag) = own
@@ -160,9 +161,7 @@ impl<'a> ProfileComparison<'a> {
             }
             let hidden = match self.attached().and_then(|attached| attached.pack(name)) {
                 Some(current) if current.values.is_empty() => "values",
-                Some(current)
-                    if has_masked_value(&current.values) && !has_masked_value(&own.values) =>
-                {
+                Some(current) if has_masked_value(&current.values) && !has_masked_value(values) => {
                     "passwords"
                 }
                 _ => continue,
@@ -250,7 +249,7 @@ impl<'a> ProfileComparison<'a> {
             own.is_none() && (is_unmanaged || differs_only_in_password())
         });
         let values = own
-            .map(|own| &own.values)
+            .map(|own| own.values.as_ref().unwrap_or(&pack.values))
             .or(kept.map(|kept| &kept.values))
             .unwrap_or(&pack.values);
 

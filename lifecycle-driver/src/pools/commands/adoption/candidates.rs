@@ -57,8 +57,8 @@ pub(crate) async fn select_machines(
                 .all(|name| machine.pool.as_ref().is_some_and(|pool| pool.name == *name))
     };
 
-    if !options.machines.is_empty() {
-        let named = find_machines(ctx, &options.machines).await?;
+    if let Some(names) = &options.machines {
+        let named = find_machines(ctx, names).await?;
         return match named.iter().find(|machine| !matches(machine)) {
             Some(machine) => Err(Error::invalid_input(format!(
                 "{} does not match the filters",

@@ -16,7 +16,7 @@ use self::options::{AdoptOptions, AdoptedMachines};
 use self::plan::plan_adoption;
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::pools::context::Context;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::execute::nodes::requests::record_match;
 use crate::pools::execute::protection::save_protections;
@@ -31,7 +31,7 @@ use crate::problem::problems_to_error;
 
 pub(crate) async fn adopt_machines(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     options: &AdoptOptions,
 ) -> Result<AdoptedMachines, Error> {
     let ctx = &ctx.with_required_search();

@@ -20,8 +20,13 @@ use crate::pools::commands::preview::view::PoolsPreview;
 pub struct AdoptOptions {
     /// The pool that the machines join. Optional if the document has only one pool.
     pub pool: Option<String>,
-    /// Hostnames or system IDs. If the list is empty, the other filters select the machines.
-    pub machines: Vec<String>,
+    /// Hostnames or system IDs. Default: the other filters select the machines. An empty list selects none, which is an
+    /// error.
+    #[serde(
+        deserialize_with = "crate::optional_argument::deserialize",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub machines: Option<Vec<String>>,
     /// Only machines with all of these MAAS tags.
     pub tags: Vec<String>,
     /// Only machines in this availability zone.

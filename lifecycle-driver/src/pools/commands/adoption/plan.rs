@@ -17,7 +17,7 @@ use crate::pools::commands::preflight::{
 use crate::pools::commands::preview::{Alternatives, assess_with_options};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::{DesiredState, Template};
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::{ADOPTION_REPLACES, ADOPTION_UNVERIFIED};
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::members::read_snapshot;
@@ -51,7 +51,7 @@ pub(crate) struct AdoptionPlan {
 
 pub(crate) fn plan_adoption<'a>(
     ctx: &'a Context,
-    written: &'a PoolsFile,
+    written: &'a PoolsDocument,
     options: &'a AdoptOptions,
 ) -> BoxFuture<'a, Result<AdoptionPlan, Error>> {
     Box::pin(async move {
@@ -168,7 +168,13 @@ pub(crate) fn plan_adoption<'a>(
 async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Result<(), Error> {
     let has_filter =
         !options.tags.is_empty() || options.zone.is_some() || options.resource_pool.is_some();
-    if options.machines.is_empty() && !has_filter {
+    if options.machines.as_ref().is_some_and(Vec::is_empty) {
+        let message = "no machines were selected, because `machines` is an empty list";
+        return Err(Error::invalid_input(message).with_hint(
+            "name the machines, or omit `machines` to select them by tag, zone or resource pool",
+        ));
+    }
+    if options.machines.is_none() && !has_filter {
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("name the machines, or select them by tag, zone or resource pool"));
     }

@@ -29,7 +29,7 @@ use crate::inventory::region_erasure::expected_erasure;
 use crate::plan::run_cancellable;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::deploy_obstacles::{find_missing_images, find_unusable_secrets};
@@ -54,14 +54,14 @@ pub(crate) enum Alternatives {
 
 pub(crate) fn preview_apply<'a>(
     ctx: &'a Context,
-    file: &'a PoolsFile,
+    file: &'a PoolsDocument,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     Box::pin(async { Ok(assess_apply(ctx, file).await?.preview) })
 }
 
 pub(crate) fn assess_apply<'a>(
     ctx: &'a Context,
-    file: &'a PoolsFile,
+    file: &'a PoolsDocument,
 ) -> BoxFuture<'a, Result<Assessment<PoolsPreview>, Error>> {
     assess_with_options(ctx, file, &Purpose::Apply, Alternatives::Simulate, &[])
 }
@@ -69,7 +69,7 @@ pub(crate) fn assess_apply<'a>(
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
 pub(crate) fn assess_with_options<'a>(
     ctx: &'a Context,
-    file: &'a PoolsFile,
+    file: &'a PoolsDocument,
     purpose: &Purpose,
     alternatives: Alternatives,
     adopted: &'a [Member],
@@ -164,7 +164,7 @@ pub(crate) fn assess_with_options<'a>(
 /// Observes the pools as a run does, without the ready checks. Also returns the blockers that need no plan.
 async fn observe_for_preview(
     ctx: &Context,
-    file: &PoolsFile,
+    file: &PoolsDocument,
     desired: &DesiredState,
     observer: &mut Observer,
     adopted: &[Member],
@@ -201,10 +201,8 @@ fn machine_moves<'a>(actions: impl Iterator<Item = &'a Action>) -> MachineMoves 
 /// Runs the engine's preview, on another thread if it may take long.
 async fn simulate(world: World, alternatives: Alternatives) -> Result<(World, Plan), Error> {
     const QUICK_PLAN_MACHINES: usize = 50;
-    let options = PreviewOptions {
-        alternatives: alternatives == Alternatives::Simulate,
-        ..PreviewOptions::sized_for(&world, None)
-    };
+    let mut options = PreviewOptions::sized_for(&world, None);
+    options.alternatives = alternatives == Alternatives::Simulate;
     if world.observed.machines.len() <= QUICK_PLAN_MACHINES {
         let plan = preview(&world, None, &options);
         return Ok((world, plan));
@@ -250,7 +248,7 @@ async fn count_machines_in_other_resource_pools(
     Ok(())
 }
 
-pub(crate) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight {
+pub(crate) async fn check_document(ctx: &Context, file: &PoolsDocument) -> Preflight {
     let checks = match preview_apply(ctx, file).await {
         Ok(preview) => {
             let got_by = preview.got_by.iter().map(|got_by| format!("; {got_by}"));

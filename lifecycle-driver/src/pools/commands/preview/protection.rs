@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::arg;
 
 use crate::Problem;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::{DATA_NOT_KEPT, NOT_RELEASABLE};
 use crate::pools::observe::protections::Protections;
 use crate::pools::observe::snapshot::Snapshot;
@@ -18,7 +18,7 @@ use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
 ///
 /// A member that cannot be released holds up no other work. So it is an error only if the plan has no other work.
 pub(crate) fn protection_problems(
-    file: &PoolsFile,
+    file: &PoolsDocument,
     snapshot: &Snapshot,
     protections: &Protections,
     holds: &Holds,

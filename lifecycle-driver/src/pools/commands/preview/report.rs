@@ -26,7 +26,7 @@ use crate::plan::text::format_names;
 use crate::pools::commands::preflight::undeclared_pools_error;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::deploy_obstacles::DeployObstacles;
@@ -53,7 +53,7 @@ use crate::{Problem, Purpose as PlanPurpose};
 /// Everything that a plan was made from.
 pub(crate) struct PreviewReport<'a> {
     pub(crate) ctx: &'a Context,
-    pub(crate) file: &'a PoolsFile,
+    pub(crate) file: &'a PoolsDocument,
     pub(crate) desired: &'a DesiredState,
     pub(crate) snapshot: &'a Snapshot,
     pub(crate) world: &'a World,
@@ -325,7 +325,7 @@ impl PreviewReport<'_> {
 }
 
 /// Points a blocker that concerns a pool at that pool's `size`.
-fn locate_blocker(file: &PoolsFile, plan: &Plan, finding: &Finding) -> Problem {
+fn locate_blocker(file: &PoolsDocument, plan: &Plan, finding: &Finding) -> Problem {
     let index = file
         .pools
         .iter()
@@ -350,7 +350,7 @@ fn locate_blocker(file: &PoolsFile, plan: &Plan, finding: &Finding) -> Problem {
 }
 
 /// Adapts the engine's plan to machine pools. `hostnames` is keyed by system ID.
-fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, String>) {
+fn adapt_plan(plan: &mut Plan, file: &PoolsDocument, hostnames: &BTreeMap<String, String>) {
     for step in &mut plan.steps {
         // The engine always plans a drain, but without Kubernetes there is nothing to drain.
         if file.document.kubernetes.is_none() {
@@ -396,7 +396,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
 }
 
 /// Returns the image of each pool that allocates machines, by the name that MAAS resolved it to.
-fn deployed_images(file: &PoolsFile, agreement: &OperationPlan) -> PlannedSettings {
+fn deployed_images(file: &PoolsDocument, agreement: &OperationPlan) -> PlannedSettings {
     let mut settings = PlannedSettings::default();
     let pools = file.document.pools.iter();
     for pool in pools.filter(|pool| agreement.taken.contains_key(&pool.name)) {

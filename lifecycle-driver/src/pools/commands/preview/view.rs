@@ -14,7 +14,7 @@ use crate::pools::store::ownership::node_name;
 use crate::{Problem, SavedPlan};
 
 /// The plan for applying a machine pools document.
-#[data(exhaustive)]
+#[data]
 pub struct PoolsPreview {
     /// The name of the document.
     pub name: String,
@@ -245,11 +245,10 @@ mod tests {
     use super::*;
 
     fn build_preview_step(number: u32, actions: Vec<Action>) -> Step {
-        Step {
-            at_ms: i64::from(number) * 60_000,
-            actions,
-            why: Vec::new(),
-        }
+        let mut step = Step::default();
+        step.at_ms = i64::from(number) * 60_000;
+        step.actions = actions;
+        step
     }
 
     /// Returns the preview of a rolling update that redeploys every machine.
@@ -280,13 +279,11 @@ mod tests {
                 build_preview_step(2 * first + 1, numbers.map(deploy).collect()),
             ]
         });
-        let plan = Plan {
-            feasible: true,
-            steps: steps.collect(),
-            duration_p50_s: 900,
-            duration_p90_s: 1860,
-            ..Plan::default()
-        };
+        let mut plan = Plan::default();
+        plan.feasible = true;
+        plan.steps = steps.collect();
+        plan.duration_p50_s = 900;
+        plan.duration_p90_s = 1860;
 
         let names = (0..machines).map(|number| format!("node{number:03}"));
         let names: Vec<String> = names.collect();

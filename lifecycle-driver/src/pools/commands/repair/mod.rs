@@ -20,7 +20,7 @@ use crate::calendar::Calendar;
 use crate::gate::{Consent, Proposal};
 use crate::plan::format_count;
 use crate::pools::context::desired_state::DesiredState;
-use crate::pools::context::document::PoolsFile;
+use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::{Context, ReportOnce};
 use crate::pools::execute::repair::actions::DRAIN_TIMED_OUT;
@@ -49,7 +49,7 @@ pub(crate) async fn preview_repairs(
 pub(crate) async fn run_repair(
     ctx: &Context,
     desired: &DesiredState,
-    file: Option<&PoolsFile>,
+    file: Option<&PoolsDocument>,
     options: &RepairOptions,
     report: &Reporter,
 ) -> Result<RepairedMachines, Error> {

@@ -41,7 +41,7 @@ impl RepairOptions {
 }
 
 /// A machine that is unhealthy or in repair, or whose repair was requested.
-#[data(exhaustive)]
+#[data]
 pub struct UnhealthyMachine {
     /// The machine's hostname.
     pub name: String,
@@ -66,7 +66,7 @@ pub struct UnhealthyMachine {
 }
 
 /// The planned steps of [`ServiceTargets::repair`](crate::pools::ServiceTargets::repair).
-#[data(exhaustive)]
+#[data]
 pub struct RepairPreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -163,7 +163,7 @@ impl RepairPreview {
 display_as_plan!(RepairPreview);
 
 /// The result of a repair.
-#[data(exhaustive)]
+#[data]
 pub struct RepairedMachines {
     /// The name of the cluster or machine pools document.
     pub name: String,

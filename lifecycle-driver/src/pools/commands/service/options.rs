@@ -1,6 +1,6 @@
 //! Options, preview and result of a rolling restart or rolling hardware tests.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::{RedactedDebug, Setters, data};
@@ -28,14 +28,19 @@ pub struct ServiceOptions {
     /// Script parameters, by script name: `{"firmware-r740": {"version": "2.19"}}`.
     #[sensitive]
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
-    /// Names of the pools to service. Default: all pools. An empty list that is passed to the setter selects none.
-    #[selection]
-    pub pools: Vec<String>,
-    /// Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list that is
-    /// passed to the setter selects none.
-    #[selection]
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub machines: Vec<String>,
+    /// Names of the pools to service. Default: all pools. An empty list selects none.
+    #[serde(
+        deserialize_with = "crate::optional_argument::deserialize",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub pools: Option<Vec<String>>,
+    /// Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list
+    /// selects none.
+    #[serde(
+        deserialize_with = "crate::optional_argument::deserialize",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub machines: Option<Vec<String>>,
     /// Maximum number of unavailable machines, including machines that are locked, cordoned, in maintenance, or out of
     /// service for another operation. Default: 1.
     pub max_parallel: Option<u32>,
@@ -46,10 +51,6 @@ pub struct ServiceOptions {
     /// Whether to cut the power of a running machine that neither MAAS nor the `shut_down` hook can shut down
     /// gracefully. If false, such a machine blocks the operation.
     pub allow_power_cut: bool,
-    /// The lists that were set to be empty, which therefore select nothing.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    #[cfg_attr(feature = "schema", schemars(skip))]
-    pub(crate) empty_selections: BTreeSet<String>,
 }
 
 impl ServiceOptions {
@@ -72,38 +73,37 @@ impl ServiceOptions {
     }
 
     pub(crate) fn selects(&self, machine: &Member, owner: &Owner) -> bool {
-        self.selects_pool(owner)
-            && (self.selects_all("machines", &self.machines) || self.names(machine))
+        self.selects_pool(owner) && (self.machines.is_none() || self.names(machine))
     }
 
     /// Requires that the names have been resolved to hostnames.
     pub(crate) fn names(&self, machine: &Member) -> bool {
-        self.machines.contains(&machine.hostname)
+        self.machines
+            .iter()
+            .any(|names| names.contains(&machine.hostname))
     }
 
     /// Returns the warning for an empty list, which a caller may have meant as all machines.
     pub(super) fn empty_selection_warning(&self) -> Option<Problem> {
-        let field = self.empty_selections.iter().find(|field| match &***field {
-            "pools" => self.pools.is_empty(),
-            _ => self.machines.is_empty(),
-        })?;
+        let lists = [("machines", &self.machines), ("pools", &self.pools)];
+        let (field, _) = lists
+            .iter()
+            .find(|(_, list)| list.as_ref().is_some_and(Vec::is_empty))?;
         let message = format!("no machine is selected, because `{field}` is an empty list");
         let hint = format!("omit `{field}` to select all machines");
         Some(Problem::warning(NOTHING_SELECTED, message).hint(hint))
     }
 
-    fn selects_all(&self, field: &str, names: &[String]) -> bool {
-        names.is_empty() && !self.empty_selections.contains(field)
-    }
-
     fn selects_pool(&self, owner: &Owner) -> bool {
         let pool = owner.pool.as_ref();
-        self.selects_all("pools", &self.pools) || pool.is_some_and(|pool| self.pools.contains(pool))
+        self.pools
+            .as_ref()
+            .is_none_or(|names| pool.is_some_and(|pool| names.contains(pool)))
     }
 }
 
 /// The plan of [`ServiceTargets::service`](crate::pools::ServiceTargets::service).
-#[data(exhaustive)]
+#[data]
 pub struct ServicePreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -175,7 +175,7 @@ impl ServicePreview {
 display_as_plan!(ServicePreview);
 
 /// The result of a rolling restart or rolling hardware tests.
-#[data(exhaustive)]
+#[data]
 pub struct ServicedPools {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -206,7 +206,8 @@ mod tests {
         assert_eq!(none.clone().pools(["web"]), all.clone().pools(["web"]));
         for (options, is_all) in [(all, true), (none, false)] {
             let read = ServiceOptions::deserialize(serde_json::json!(options)).unwrap();
-            assert_eq!(read.selects_all("pools", &read.pools), is_all);
+            assert_eq!(read.pools.is_none(), is_all);
         }
+        assert!(ServiceOptions::deserialize(serde_json::json!({"pools": null})).is_err());
     }
 }

@@ -72,7 +72,7 @@ pub(crate) async fn plan_restarts_or_tests(
         .await?
         .or_other_users_pools();
     snapshot.member_hostnames_or_error()?;
-    for hostname in &options.machines {
+    for hostname in options.machines.iter().flatten() {
         find_requested_member(snapshot, hostname)?;
     }
     check_may_start(snapshot)?;
@@ -135,7 +135,8 @@ pub(crate) async fn read_job(
         &options.tests,
         mask_parameters(&options.parameters, &scripts),
     );
-    job.selection = (!options.machines.is_empty()).then(|| fingerprint(&options.machines));
+    let named = options.machines.as_ref().filter(|names| !names.is_empty());
+    job.selection = named.map(fingerprint);
     Ok((job, scripts))
 }
 
@@ -436,7 +437,7 @@ impl ServicePlanner<'_> {
 
 fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {
     let known: Vec<&str> = desired.spec.pools().map(|pool| &*pool.id).collect();
-    let requested = options.pools.iter();
+    let requested = options.pools.iter().flatten();
     let unknown = requested.filter(|name| !known.contains(&name.as_str()));
     let problems = unknown.map(|name| {
         if desired.manager.is_some() && *name == "control-plane" {

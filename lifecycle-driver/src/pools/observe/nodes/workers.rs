@@ -186,12 +186,10 @@ impl Workers {
             worker.node.spec.unschedulable && pods == 0 && worker.volumes == 0
         });
 
-        let mut drain = Drain {
-            by: DrainBy::Engine,
-            started_ms: Some(since),
-            pods_left: u32::try_from(pods).unwrap_or(u32::MAX),
-            ..Drain::default()
-        };
+        let mut drain = Drain::default();
+        drain.by = DrainBy::Engine;
+        drain.started_ms = Some(since);
+        drain.pods_left = u32::try_from(pods).unwrap_or(u32::MAX);
         if is_empty {
             drain.state = DrainState::Done;
         } else if let Some(blocked) = blocked {

@@ -153,14 +153,14 @@ async fn check_wait_for_free_machine(management: &RealManagementCluster) {
         error.contains(r#"not enough machines for pool "workers": need 1, found 0"#),
         "{error}"
     );
-    let mut waiting = driver.apply(&wanted, &ApplyOptions::new().despite_blockers(true));
+    let mut waiting = driver.apply(&wanted, &ApplyOptions::new().ignore_blockers(true));
     let mut last_event = String::new();
     while !last_event.contains(
         r#"no machine with 500 CPUs and 8192 MiB memory is available in resource pool "default""#,
     ) {
         last_event = waiting.next().await.expect("it waits").to_string();
     }
-    let remaining = waiting.left().to_string();
+    let remaining = waiting.remainder().to_string();
     assert!(
         remaining.contains("rollout of large in the background; run `apply` again"),
         "{remaining}"

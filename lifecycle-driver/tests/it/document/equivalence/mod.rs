@@ -3,15 +3,16 @@
 mod document_generators;
 mod random_style_writer;
 
+use lifecycle_driver::ApplyOptions;
 use std::collections::BTreeMap;
 
 use cluster_api::{Manifests, Options, manifests};
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ClusterDocument, PoolsDocument, rebuilds};
-use lifecycle_driver::ClusterFile;
+use lifecycle_core::spec;
+use lifecycle_core::spec::rebuilds;
+use lifecycle_driver::ClusterDocument;
 use lifecycle_driver::document::{decode, read_tree};
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use random_style_writer::{StyleRng, equivalent_value, format_yaml, vary_line_endings};
@@ -28,16 +29,16 @@ fn serialize_in_random_style(document: &Value, seed: u64) -> String {
     decode(file.as_bytes(), "document.yaml").unwrap()
 }
 
-fn reparse_cluster(document: &Value, seed: u64) -> ClusterDocument {
+fn reparse_cluster(document: &Value, seed: u64) -> spec::ClusterDocument {
     let file = serialize_in_random_style(document, seed);
-    let read = ClusterFile::parse(&file, "cluster.yaml");
+    let read = ClusterDocument::parse(&file, "cluster.yaml");
     read.unwrap_or_else(|error| panic!("{error}\n{file}"))
         .document
 }
 
-fn reparse_pools(document: &Value, seed: u64) -> PoolsDocument {
+fn reparse_pools(document: &Value, seed: u64) -> spec::PoolsDocument {
     let file = serialize_in_random_style(document, seed);
-    let read = PoolsFile::parse(&file, "pools.yaml");
+    let read = PoolsDocument::parse(&file, "pools.yaml");
     read.unwrap_or_else(|error| panic!("{error}\n{file}"))
         .document
 }
@@ -65,11 +66,11 @@ async fn reformatted_document_causes_no_change_on_a_running_cluster() {
     document["workers"][0]["taints"] = json!([taint("lab.test/dear"), taint("lab.test/slow")]);
     document["ntp_servers"] = json!(["ntp.ubuntu.com", "ntp.lab.test"]);
     let created = reparse_cluster(&document, 0);
-    let creating = fixture.driver.create(&created, &Positions::default());
+    let creating = fixture.driver.apply(&created, &ApplyOptions::new());
     creating.await.unwrap();
     for seed in 1..=30 {
         let other = reparse_cluster(&document, seed);
-        let preview = fixture.driver.preview_update(&other).await.unwrap();
+        let preview = fixture.driver.preview(&other).await.unwrap();
         assert_eq!(
             (preview.changes, preview.needs_approval),
             (vec![], false),
@@ -90,8 +91,8 @@ proptest! {
         prop_assert!(replaced.iter().all(|pool| !pool.replaced), "{replaced:?}");
 
         // For Cluster API, the second manifests are generated with the existing objects as input.
-        let through = |document: &ClusterDocument, options: &Options| {
-            let document = ClusterDocument { managed_by: ManagedBy::ClusterApi, ..document.clone() };
+        let through = |document: &spec::ClusterDocument, options: &Options| {
+            let document = spec::ClusterDocument { managed_by: ManagedBy::ClusterApi, ..document.clone() };
             manifests(&document, options).unwrap()
         };
         let in_use = through(&before, &Options::new());
@@ -101,7 +102,7 @@ proptest! {
 
     #[test]
     fn reformatting_a_machine_pools_document_replaces_no_machine(document in document_generators::pools_documents(), seeds: (u64, u64)) {
-        let texts = |document: &PoolsDocument| -> BTreeMap<String, String> {
+        let texts = |document: &spec::PoolsDocument| -> BTreeMap<String, String> {
             let pools = document.pools.iter();
             pools.filter_map(|pool| Some((pool.name.clone(), pool.user_data.clone()?))).collect()
         };

@@ -119,7 +119,9 @@ async fn machine_that_a_user_has_tainted_and_powered_off_stays_off() {
         .unwrap();
     taint_out_of_service(&lab, name);
     lab.testbed.clock().advance(HOUR).await;
-    let log = lab.run_for(&mut driver.keep(lab.file.clone()), HOUR).await;
+    let log = lab
+        .run_for(&mut driver.reconcile(lab.file.clone()), HOUR)
+        .await;
     let error = driver.apply(&lab.file).await.unwrap_err().to_string();
     assert_eq!(error.matches("it is cordoned").count(), 1, "{error}");
     let serviced = driver

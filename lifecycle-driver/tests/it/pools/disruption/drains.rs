@@ -114,7 +114,7 @@ async fn repeated_release_of_a_replaced_machine_drains_its_node_again() {
     lab.set_cordoned(name, false);
     lab.add_pods(false);
     region.fail_power_actions(name, false);
-    let mut watch = lab.driver().keep(lab.file.clone());
+    let mut watch = lab.driver().reconcile(lab.file.clone());
     lab.run_until(&mut watch, || lab.machine(name).status == "Broken")
         .await;
     assert_eq!(lab.kubernetes.state().evicted_pods.len(), 1);

@@ -1,7 +1,7 @@
-//! A rolling restart that an earlier release has interrupted is finished.
+//! An interrupted rolling restart is finished from a service annotation that has only a `phase`.
 //!
-//! Commits 57d80c0d, c788ab80 and fb5407d9 write the service annotation with the same fields, as recorded in
-//! `tests/fixtures/stored-data-fb5407d9/service-interrupted.json`. They mark a cordon with an empty value.
+//! That format is recorded in `tests/fixtures/stored-data-fb5407d9/service-interrupted.json`. It marks a cordon with
+//! an empty value.
 
 use lifecycle_driver::pools::ServiceOptions;
 use maas_client::TestOptions;

@@ -69,7 +69,9 @@ async fn last_healthy_machine_stays_on_if_the_other_fails_during_the_hook() {
             assert!(error.to_string().contains("is NotReady"), "{error}");
         } else {
             lab.request_restart(&first);
-            let log = lab.run_for(&mut driver.keep(lab.file.clone()), HOUR).await;
+            let log = lab
+                .run_for(&mut driver.reconcile(lab.file.clone()), HOUR)
+                .await;
             assert!(
                 log.contains("cancelled: 1 other machine is unavailable"),
                 "{log}"

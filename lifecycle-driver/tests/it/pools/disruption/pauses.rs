@@ -13,7 +13,7 @@ async fn watch_powers_a_machine_on_during_a_pause_and_starts_the_next_only_after
     lab.names.iter().for_each(|it| lab.request_restart(it));
     let (driver, boots) = (lab.driver(), lab.boots());
     let restarts = || lab.boots().iter().sum::<u32>() - boots.iter().sum::<u32>();
-    let mut watch = driver.keep(lab.file.clone());
+    let mut watch = driver.reconcile(lab.file.clone());
     pause_at_event(&mut watch, "shutting down").await;
     driver.pause("lab").await.unwrap();
     let log = lab.run_for(&mut watch, 2 * HOUR).await;
@@ -121,7 +121,7 @@ async fn paused_workers_are_drained_and_deleted() {
     let lab = WorkersFixture::start(2, "").await;
     let driver = lab.driver();
     driver.pause("lab").await.unwrap();
-    assert_eq!(driver.give_back(&lab.file).await.unwrap().machines.len(), 2);
+    assert_eq!(driver.destroy(&lab.file).await.unwrap().machines.len(), 2);
     assert!(lab.kubernetes.state().nodes.is_empty());
 }
 

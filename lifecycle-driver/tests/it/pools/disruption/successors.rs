@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use lifecycle_driver::pools::{PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 use serde_json::{Value, json};
 
 use crate::support::event_collection::{format_events, run_with_events};
@@ -39,7 +39,7 @@ fn new_nodes(lab: &WorkersFixture) -> Vec<String> {
     Vec::from_iter(names.into_iter().filter(|it| !lab.names.contains(it)))
 }
 
-async fn assert_update_is_stuck(lab: &WorkersFixture, file: &PoolsFile, cause: &str) {
+async fn assert_update_is_stuck(lab: &WorkersFixture, file: &PoolsDocument, cause: &str) {
     let error = lab.driver().apply(file).await.unwrap_err();
     assert_eq!(error.code(), "E_STUCK", "{error}");
     assert_contains(error.report(), &[cause]);

@@ -1,7 +1,7 @@
 //! Healthy machines go down only during a maintenance window. The clock starts on Monday 2 March 2026 at 10:00 UTC.
 
 use jiff::Timestamp;
-use lifecycle_driver::pools::{PoolsFile, RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions, ServiceOptions};
 use serde_json::json;
 
 use crate::support::member_origin::repeat_with_adopted_members;
@@ -212,7 +212,7 @@ async fn invalid_window_is_reported_at_its_line() {
             "name: other\npools: [{{name: a, size: 1, image: ubuntu/jammy}}]\nmaintenance_windows: {windows}\n"
         );
         lab.driver()
-            .apply(&PoolsFile::parse(&text, "pools.yaml")?)
+            .apply(&PoolsDocument::parse(&text, "pools.yaml")?)
             .await
     };
     for (valid, invalid, line) in [

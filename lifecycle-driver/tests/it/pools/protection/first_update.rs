@@ -101,7 +101,7 @@ async fn vm_host_is_never_released_and_gets_no_replacement() {
     assert!(!preview.feasible, "{preview}");
     assert_contains(pool.admin.apply(&update).await.unwrap_err(), cause);
     assert_contains(pool.admin.delete("lab").await.unwrap_err(), cause);
-    let mut watch = pool.admin.keep(update.clone());
+    let mut watch = pool.admin.reconcile(update.clone());
     assert_contains(
         run_until(&pool.testbed, &mut watch, HOUR, || false).await,
         cause,
@@ -137,7 +137,7 @@ async fn server_with_unreported_hardware_is_adopted_but_not_redeployed() {
         assert!(pool.admin.preview(&file).await.unwrap().steps.is_empty());
         let update = document(1, "noble", fields);
         assert_contains(pool.admin.apply(&update).await.unwrap_err(), cause);
-        let mut watch = pool.admin.keep(update);
+        let mut watch = pool.admin.reconcile(update);
         assert_contains(
             run_until(&pool.testbed, &mut watch, HOUR, || false).await,
             cause,

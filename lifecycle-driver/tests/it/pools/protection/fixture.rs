@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile};
+use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsDocument};
 use maas_client::{CreateMachine, Machine, MachineHandle, MachineUpdate, RESERVING_TAG};
 
 use crate::support::member_origin::create_pools;
@@ -28,7 +28,7 @@ impl Deref for DataPool {
 }
 
 /// The document `lab`, in a resource pool with many spare machines.
-pub(super) fn document(size: u32, series: &str, fields: &str) -> PoolsFile {
+pub(super) fn document(size: u32, series: &str, fields: &str) -> PoolsDocument {
     lab_document(
         size,
         series,

@@ -89,7 +89,7 @@ async fn member_whose_release_keeps_failing_can_be_disowned() {
 async fn watch_sees_a_member_return_that_was_broken() {
     let pool = DataPool::start(2, "").await;
     let handle = pool.handle(&pool.hosts[0]);
-    let mut watch = pool.admin.keep(document(2, "jammy", ""));
+    let mut watch = pool.admin.reconcile(document(2, "jammy", ""));
     run_until(&pool.testbed, &mut watch, HOUR, || false).await;
     handle.mark_broken(None).await.unwrap();
     run_until(&pool.testbed, &mut watch, HOUR, || false).await;
@@ -110,7 +110,7 @@ async fn deleted_adoption_tag_changes_no_membership() {
         pool.maas.tags().delete(ADOPTION_TAG).await.unwrap();
         assert_all_commands_see(&pool, &hosts).await;
 
-        let mut watch = pool.new_driver().keep(file);
+        let mut watch = pool.new_driver().reconcile(file);
         for _ in 0..2 {
             run_until(&pool.testbed, &mut watch, HOUR, || false).await;
             assert!(

@@ -1,6 +1,6 @@
 //! A kept disk on a machine that another pool, or `borrow`, could erase.
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use maas_client::{CommissionOptions, DeployAny, MachineFilter, MachineUpdate};
 use sdk_transport::{Error, WaitOptions};
 
@@ -8,7 +8,7 @@ use super::fixture::{DataPool, KEEP, assert_contains};
 use crate::support::pools_fixture::lab_document;
 
 /// The pool `web` keeps a disk. The pool `ci` competes with it for the only machine in the resource pool.
-fn two_pools(web: u32, ci: u32, ci_fields: &str) -> PoolsFile {
+fn two_pools(web: u32, ci: u32, ci_fields: &str) -> PoolsDocument {
     let pool = |size, fields| {
         lab_document(
             size,
@@ -41,7 +41,7 @@ async fn start() -> (DataPool, String) {
 async fn erasing_pool_skips_a_machine_with_a_kept_disk_until_it_is_commissioned() {
     let (pool, host) = start().await;
     let mut erasing = two_pools(0, 1, "erase: quick");
-    let assert_blocked = async |file: &PoolsFile| {
+    let assert_blocked = async |file: &PoolsDocument| {
         let error = pool.new_driver().apply(file).await.unwrap_err();
         assert_contains(error, r#"would destroy sdb, which pool "lab/web" keeps"#);
     };

@@ -1,6 +1,6 @@
 //! VMs that MAAS has never commissioned. A release deletes them, or makes them New.
 
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 use maas_client::{AllocateOptions, ComposeOptions, DeployOptions, Machine, NodeStatus};
 
 use super::fixture::{DataPool, assert_contains, named};
@@ -52,7 +52,7 @@ async fn deploy_vm(how: Composed) -> (DataPool, Machine) {
     (pool, vm)
 }
 
-fn document(vm: &Machine, series: &str, fields: &str) -> PoolsFile {
+fn document(vm: &Machine, series: &str, fields: &str) -> PoolsDocument {
     let resource_pool = &vm.pool.as_ref().unwrap().name;
     lab_document(
         1,

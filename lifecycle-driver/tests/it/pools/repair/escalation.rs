@@ -175,7 +175,7 @@ async fn repair_delay_starts_again_when_a_pool_wide_outage_ends() {
         .iter()
         .for_each(|name| lab.make_unreachable(name, 100));
     lab.testbed.history().clear();
-    let mut watch = lab.driver.keep(file);
+    let mut watch = lab.driver.reconcile(file);
     let mut log = lab.run_for::<()>(&mut watch, 2 * HOUR).await;
     names
         .iter()

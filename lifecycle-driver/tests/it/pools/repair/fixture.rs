@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::Operation;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, RepairedMachines};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, RepairOptions, RepairedMachines};
 use maas_client::{Client, Machine};
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
@@ -35,7 +35,7 @@ pub(super) fn pool_with_repair_policy(
     size: u32,
     repair: Repair,
     replace_after_s: Option<u32>,
-) -> PoolsFile {
+) -> PoolsDocument {
     let mut file = storage_pool(size, "a: 1");
     let pool = &mut file.document.pools[0];
     pool.repair = Some(repair);
@@ -69,7 +69,7 @@ impl RepairFixture {
     pub(super) async fn start_with_pool(
         repair: Repair,
         replace_after_s: Option<u32>,
-    ) -> (Self, PoolsFile, String) {
+    ) -> (Self, PoolsDocument, String) {
         let file = pool_with_repair_policy(4, repair, replace_after_s);
         let inputs = (&file.document, adopts_members());
         let testbed = start_after(testbed_builder().machines(0), inputs, async |testbed| {
@@ -161,7 +161,7 @@ impl RepairFixture {
     }
 
     /// The step that a preview names for a machine.
-    pub(super) async fn next_step(&self, file: &PoolsFile, hostname: &str) -> Option<String> {
+    pub(super) async fn next_step(&self, file: &PoolsDocument, hostname: &str) -> Option<String> {
         let preview = self
             .driver
             .preview_repair(file, &RepairOptions::new())
@@ -175,7 +175,7 @@ impl RepairFixture {
     }
 
     /// Runs a one-shot repair that must succeed, and returns its result and events.
-    pub(super) async fn repair(&self, file: &PoolsFile) -> (RepairedMachines, String) {
+    pub(super) async fn repair(&self, file: &PoolsDocument) -> (RepairedMachines, String) {
         let (repaired, events) =
             run_with_events(self.driver.repair(file, &RepairOptions::new())).await;
         let log = format_events(&events);
@@ -197,11 +197,15 @@ impl RepairFixture {
     /// Runs a watch until `condition` holds, which must happen within 12 hours.
     pub(super) async fn watch_until(
         &self,
-        file: &PoolsFile,
+        file: &PoolsDocument,
         condition: impl Fn() -> bool,
     ) -> String {
         let log = self
-            .run_until(&mut self.driver.keep(file.clone()), 12 * HOUR, &condition)
+            .run_until(
+                &mut self.driver.reconcile(file.clone()),
+                12 * HOUR,
+                &condition,
+            )
             .await;
         assert!(condition(), "{log}");
         log

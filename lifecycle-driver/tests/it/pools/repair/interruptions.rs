@@ -214,7 +214,7 @@ async fn repair_soak_recovers_machines_or_marks_them_broken() {
         let (end, mut log) = (clock.now() + 4 * HOUR, String::new());
         log += &lab
             .run_for(
-                lab.new_driver().keep(file.clone()),
+                lab.new_driver().reconcile(file.clone()),
                 (5 + round % 20) * MINUTE,
             )
             .await;
@@ -280,7 +280,7 @@ async fn watch_continues_a_repair_action_while_it_backs_off_after_errors() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.make_unreachable(&name, 1);
     lab.power_off(&name);
-    let mut watch = lab.driver.keep(file);
+    let mut watch = lab.driver.reconcile(file);
     crate::support::event_collection::pause_at_event(&mut watch, ": powering on").await;
     assert_eq!(lab.machine(&name).power_state, "off");
 

@@ -20,7 +20,9 @@ async fn no_machine_is_repaired_if_too_many_are_unhealthy() {
         .iter()
         .for_each(|name| lab.make_unreachable(name, 1));
     lab.testbed.history().clear();
-    let log = lab.run_for(lab.driver.keep(file.clone()), 6 * HOUR).await;
+    let log = lab
+        .run_for(lab.driver.reconcile(file.clone()), 6 * HOUR)
+        .await;
     assert!(
         log.contains(r#"pool "storage" has too many unhealthy machines"#),
         "{log}"
@@ -51,7 +53,7 @@ async fn unreachable_vm_host_is_neither_restarted_nor_replaced() {
     );
     lab.make_unreachable(&name, 1);
     lab.testbed.history().clear();
-    let log = lab.run_for(lab.driver.keep(file), 4 * HOUR).await;
+    let log = lab.run_for(lab.driver.reconcile(file), 4 * HOUR).await;
     assert!(log.contains("the machine is a VM host"), "{log}");
     assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
 }
@@ -75,7 +77,9 @@ async fn powered_off_machines_count_as_unhealthy() {
         ),
         "{preview}"
     );
-    let log = lab.run_for(lab.driver.keep(file.clone()), 4 * HOUR).await;
+    let log = lab
+        .run_for(lab.driver.reconcile(file.clone()), 4 * HOUR)
+        .await;
     assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
 
     for name in &names[1..3] {
@@ -173,7 +177,7 @@ async fn replacement_without_a_spare_machine_ends_the_run_and_blocks_no_other_re
         .unwrap_err();
     assert_eq!(error.code(), "E_STUCK", "{error}");
     lab.power_off(&names[1]);
-    let log = lab.run_for(lab.driver.keep(file), HOUR).await;
+    let log = lab.run_for(lab.driver.reconcile(file), HOUR).await;
     assert_eq!(lab.machine(&names[1]).power_state, "on", "{log}");
 }
 

@@ -1,7 +1,7 @@
 //! Repairs of Kubernetes workers: requests by node label, and cordons.
 
 use lifecycle_core::spec::{KubernetesWorkers, Repair};
-use lifecycle_driver::pools::{PoolsFile, RepairOptions};
+use lifecycle_driver::pools::{PoolsDocument, RepairOptions};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -17,7 +17,7 @@ struct WorkerCluster {
     _folder: TempDir,
 }
 
-async fn start_workers(repair: Repair) -> (RepairFixture, WorkerCluster, PoolsFile) {
+async fn start_workers(repair: Repair) -> (RepairFixture, WorkerCluster, PoolsDocument) {
     let lab = RepairFixture::start().await;
     let kubernetes = FakeKubernetes::start().await;
     kubernetes.sync_with_deployments(&lab.testbed);
@@ -28,7 +28,7 @@ async fn start_workers(repair: Repair) -> (RepairFixture, WorkerCluster, PoolsFi
     file.document.kubernetes = Some(KubernetesWorkers::new("workers.kubeconfig"));
     file.document.pools[0].drain_deadline_s = 3600;
     let path = folder.path().join("pools.yaml");
-    let file = PoolsFile::new(file.document, file.positions, path.to_str().unwrap());
+    let file = PoolsDocument::new(file.document, file.positions, path.to_str().unwrap());
     lab.driver.apply(&file).await.unwrap();
     (
         lab,
@@ -205,7 +205,9 @@ async fn machine_that_a_user_cordoned_and_shut_down_stays_off_until_it_is_uncord
     cluster.set_cordoned(name, true);
     lab.power_off(name);
     lab.testbed.history().clear();
-    let log = lab.run_for(lab.driver.keep(file.clone()), 2 * HOUR).await;
+    let log = lab
+        .run_for(lab.driver.reconcile(file.clone()), 2 * HOUR)
+        .await;
     assert_eq!(lab.repair(&file).await.0.silent, [&**name]);
     assert_eq!(lab.machine_operations(), Vec::<String>::new(), "{log}");
     cluster.set_cordoned(name, false);
@@ -221,7 +223,7 @@ async fn removing_the_node_label_cancels_the_repair_and_uncordons_the_node() {
         cluster.kubernetes.state().min_available = 4;
         cluster.set_request_label(name, key);
         lab.testbed.history().clear();
-        let mut watch = lab.driver.keep(file.clone());
+        let mut watch = lab.driver.reconcile(file.clone());
         let mut log = lab.run_for::<()>(&mut watch, 10 * MINUTE).await;
         assert!(cluster.is_cordoned(name), "{log}");
         cluster.remove_labels(name);
@@ -242,7 +244,9 @@ async fn impossible_restart_is_reported_once_and_evicts_no_pod() {
     cluster.set_request_label(name, RESTART);
     assert_eq!(lab.next_step(&file, name).await, None);
     lab.testbed.history().clear();
-    let log = lab.run_for(lab.driver.keep(file.clone()), 2 * HOUR).await;
+    let log = lab
+        .run_for(lab.driver.reconcile(file.clone()), 2 * HOUR)
+        .await;
     assert_eq!(log.matches("warning: cannot repair").count(), 1, "{log}");
     assert!(
         lab.repair(&file)
@@ -262,13 +266,13 @@ async fn deletion_of_kubernetes_workers_fails_until_a_stuck_machine_is_released(
     cluster.set_request_label(name, REPLACE);
     assert_eq!(lab.repair(&file).await.0.stuck, [&**name]);
 
-    let error = lab.driver.give_back(&file).await.unwrap_err();
+    let error = lab.driver.destroy(&file).await.unwrap_err();
     assert!(
         error.code() == "E_STUCK" && error.message().contains(&**name),
         "{error}"
     );
     assert!(error.hint().unwrap().contains("BMC"), "{error}");
     lab.testbed.region().lose_power_controller(name, false);
-    lab.driver.give_back(&file).await.unwrap();
+    lab.driver.destroy(&file).await.unwrap();
     assert_eq!(lab.machine(name).status, "Broken");
 }

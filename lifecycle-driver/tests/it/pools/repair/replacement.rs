@@ -173,7 +173,7 @@ async fn machine_with_preserved_disks_is_not_released_once_the_region_erases_dis
         file.document.pools[0].repair,
         file.document.pools[0].ready.replace_after_s,
     ) = (Some(Repair::new()), Some(600));
-    let mut watch = lab.driver.keep(file);
+    let mut watch = lab.driver.reconcile(file);
     lab.run_for::<()>(&mut watch, HOUR).await;
     lab.client
         .configuration()
@@ -284,7 +284,7 @@ async fn machine_with_a_dead_bmc_is_reported_as_stuck_and_blocks_no_other_repair
         "{log}"
     );
 
-    let mut watch = lab.driver.keep(file);
+    let mut watch = lab.driver.reconcile(file);
     let log = lab.run_for::<()>(&mut watch, 20 * MINUTE).await;
     assert!(
         log.matches(&format!("cannot finish the repair of {name}"))

@@ -16,7 +16,7 @@ async fn repair_states(lab: &RepairFixture) -> Vec<(String, State)> {
 async fn unhealthy_machine_is_not_counted_as_running() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.make_unreachable(&name, 2);
-    let mut watch = lab.driver.keep(file);
+    let mut watch = lab.driver.reconcile(file);
     for (minutes, state) in [(5, State::Unhealthy), (15, State::InRepair)] {
         let log = lab.run_for::<()>(&mut watch, minutes * MINUTE).await;
         assert_eq!(repair_states(&lab).await, [(name.clone(), state)], "{log}");
@@ -44,7 +44,8 @@ async fn failure_resolved_during_apply_does_not_hasten_repair_of_the_next_failur
 async fn rolling_restart_closes_the_repair_incident_of_a_recovered_machine() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.make_unreachable(&name, 1);
-    lab.run_for(lab.driver.keep(file.clone()), 5 * MINUTE).await;
+    lab.run_for(lab.driver.reconcile(file.clone()), 5 * MINUTE)
+        .await;
     lab.make_reachable(&name);
     assert_eq!(repair_states(&lab).await, [(name, State::Unhealthy)]);
     // `service` renews its lease on a timer, which needs a running clock.
@@ -82,7 +83,7 @@ async fn machine_under_repair_is_not_reported_as_tagged_for_maintenance() {
     let (lab, mut file, name) =
         RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
     lab.make_unreachable(&name, 100);
-    lab.run_for(lab.driver.keep(file.clone()), 20 * MINUTE)
+    lab.run_for(lab.driver.reconcile(file.clone()), 20 * MINUTE)
         .await;
     assert_eq!(repair_states(&lab).await, [(name, State::InRepair)]);
     file.document.pools[0].image = "ubuntu/noble".to_owned();

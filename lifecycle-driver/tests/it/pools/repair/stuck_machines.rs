@@ -2,13 +2,13 @@
 
 use lifecycle_core::MachineSet;
 use lifecycle_core::spec::Repair;
-use lifecycle_driver::pools::PoolsFile;
+use lifecycle_driver::pools::PoolsDocument;
 
 use super::fixture::{MINUTE, RepairFixture};
 use crate::support::member_origin::repeat_with_adopted_members;
 
 /// Replaces a machine whose BMC is dead, and returns its hostname.
-async fn start_with_stuck_machine() -> (RepairFixture, PoolsFile, String) {
+async fn start_with_stuck_machine() -> (RepairFixture, PoolsDocument, String) {
     let (lab, file, name) = RepairFixture::start_with_pool(Repair::new(), Some(60)).await;
     lab.make_unreachable(&name, 100);
     lab.testbed.region().lose_power_controller(&name, true);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::TcpListener;
 
 use lifecycle_core::spec::{POOLS_FIELDS, Replaces};
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, PoolsPreview};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument, PoolsPreview};
 use maas_client::UpdateSubnet;
 use sdk_transport::ErrorKind;
 use serde_json::Value;
@@ -76,9 +76,9 @@ impl EditFixture {
         }
     }
 
-    fn to_pools_file(&self, document: &Value) -> PoolsFile {
+    fn to_pools_file(&self, document: &Value) -> PoolsDocument {
         let path = self.folder.path().join("pools.yaml");
-        PoolsFile::parse(&document.to_string(), path.to_str().unwrap()).unwrap()
+        PoolsDocument::parse(&document.to_string(), path.to_str().unwrap()).unwrap()
     }
 
     /// Hostnames of the machines that have left the Deployed state since the last call.
@@ -116,7 +116,7 @@ impl EditFixture {
             listeners.extend(addresses.map(|it| TcpListener::bind((&**it, port)).unwrap()));
             document["pools"][0]["ready"]["port"] = port.into();
         }
-        if let Err(error) = PoolsFile::parse(&document.to_string(), "pools.yaml") {
+        if let Err(error) = PoolsDocument::parse(&document.to_string(), "pools.yaml") {
             let names_it = error
                 .to_string()
                 .contains(edit.field.rsplit('/').next().unwrap());

@@ -67,7 +67,7 @@ impl Checker {
             .changes
             .iter()
             .any(|it| it.segments() == ["annotations", APPROVAL_ANNOTATION]);
-        if is_written && (run.has_own_approval() || run.command == Command::UpdateWithoutAsking) {
+        if is_written && run.has_own_approval() {
             self.approvals
                 .insert(transition.after.uid.clone(), run.subject_document().clone());
         }
@@ -89,10 +89,7 @@ impl Checker {
         let is_approved =
             run.has_own_approval() || stored.any(|it| transition.is_covered_by(run.subject(), it));
 
-        let is_call = matches!(
-            run.command,
-            Command::UpdateWithoutAsking | Command::InstallGateway | Command::AcceptUpdates(_)
-        );
+        let is_call = matches!(run.command, Command::AcceptUpdates(_));
         Some(
             Check::Approval
                 .requires(is_approved, || {

@@ -105,7 +105,8 @@ impl Losses {
             let may_choose = plan.chosen.get(*pool).map_or(0, |it| *it as usize);
             let lost = named.count() + self.chosen.get(*pool).map_or(0, |it| *it as usize);
             let recorded_limit = plan
-                .settings()
+                .settings
+                .as_ref()
                 .and_then(|settings| settings.get(&format!("pools/{pool}/max_replaced")));
             match recorded_limit {
                 Some(most) => lost > may_choose + listed.count().max(most.parse().unwrap()),
@@ -208,10 +209,7 @@ impl Checker {
     /// An update deletes only the nodes in `remove_first`, and does so before Palette may choose others.
     fn check_remove_first(&self, transition: &Transition<'_>) -> Option<Verdict> {
         let run = &self.runs[&transition.write.process];
-        if !matches!(
-            run.command,
-            Command::Apply(_) | Command::UpdateWithoutAsking
-        ) {
+        if !matches!(run.command, Command::Apply(_)) {
             return None;
         }
         let is_named = |node: &NodeSummary| {
@@ -249,10 +247,6 @@ impl Checker {
 
     fn check_maintenance(&self, transition: &Transition<'_>, is_surprised: bool) -> Vec<Verdict> {
         let write = transition.write;
-        let only_warns = matches!(
-            self.runs[&write.process].command,
-            Command::UpdateWithoutAsking | Command::InstallGateway
-        );
         let is_client_call = matches!(self.runs[&write.process].command, Command::AcceptUpdates(_));
         let candidates = transition
             .surplus()
@@ -271,7 +265,6 @@ impl Checker {
                     self.describe(write),
                     machine.hostname
                 ))
-                .unless(only_warns, Exemption::UpdateOnlyWarns)
                 .unless(
                     self.runs[&write.process].skips_maas(),
                     Exemption::WithoutMaas,

@@ -115,7 +115,6 @@ impl Run {
     pub(crate) const fn subject(&self) -> Subject {
         match self.command {
             Command::ApplyGateway(_)
-            | Command::InstallGateway
             | Command::ResizeGateway(_)
             | Command::UpgradeGateway
             | Command::DeleteGateway
@@ -159,7 +158,6 @@ impl Run {
         let own = || share_of(&self.document["max_lost"], self.peak_nodes);
         match self.command {
             Command::Apply(apply) => apply.max_lost.map(u64::from).or_else(own),
-            Command::UpdateWithoutAsking => own(),
             _ => None,
         }
     }

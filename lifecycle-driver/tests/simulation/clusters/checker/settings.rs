@@ -18,21 +18,13 @@ use crate::requests::{Kind, Write};
 impl Run {
     fn applies_document(&self) -> bool {
         use Command::*;
-        matches!(
-            self.command,
-            Apply(_) | ApplyGateway(_) | UpdateWithoutAsking | InstallGateway | Create
-        )
+        matches!(self.command, Apply(_) | ApplyGateway(_))
     }
 
     /// Whether the command itself names a change, without a document.
     fn names_directly(&self, change: &Difference) -> bool {
         let scaled = &self.document["workers"][0]["name"];
         match (self.command, change.segments().as_slice()) {
-            // The create request has no field for this setting.
-            (Command::Submit, ["annotations", "spectroComponentsUpgradeForbidden"]) => {
-                change.after.as_str().and_then(|text| text.parse().ok())
-                    == self.document["pause_agent_upgrades"].as_bool()
-            }
             (_, ["annotations", key]) if key.starts_with("palette-maas/") => true,
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
@@ -161,8 +153,7 @@ impl Checker {
         let run = &self.runs[&write.process];
         self.created_with
             .insert(run.subject(), run.subject_document().clone());
-        let is_named = self.is_ours(cluster, run.subject())
-            && (run.applies_document() || run.command == Command::Submit);
+        let is_named = self.is_ours(cluster, run.subject()) && run.applies_document();
         self.trace
             .record(Check::NamedChanges.requires(is_named, || {
                 format!("{} and created {}", self.describe(write), cluster.name)

@@ -6,4 +6,4 @@ steps:
   - {do: {crash_before_write: 14}}
   - {do: recreate}
   - {do: delete_gateway}
-  - {do: install_gateway}
+  - {do: {apply_gateway: {approve: true}}}

@@ -1,6 +1,6 @@
 seed: 80728
 start: {}
 steps:
-  - {do: install_gateway}
+  - {do: {apply_gateway: {approve: true}}}
   - {do: delete_gateway, then: {seconds: 70}}
-  - {do: install_gateway}
+  - {do: {apply_gateway: {approve: true}}}

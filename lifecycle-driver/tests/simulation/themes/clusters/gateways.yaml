@@ -13,7 +13,7 @@ steps:
           - {field: machine_management/patch_on_boot, to: true}
   - maybe: {do: {maintain_gateway: 0}}
   - do: {any: [{apply_gateway: {}}, {save_plan: gateway}]}
-  - do: {any: [{apply_gateway: {approve: true}}, run_saved_plan, install_gateway, {resize_gateway: 3}]}
+  - do: {any: [{apply_gateway: {approve: true}}, run_saved_plan, {resize_gateway: 3}]}
     then: {any: [idle, {writes: 1}]}
   - maybe: random_step
   - maybe: {do: delete}

@@ -406,10 +406,9 @@ impl Pool {
         spec.taints = self
             .taints()
             .iter()
-            .map(|taint| Taint {
-                key: string_field(taint, "key").to_owned(),
-                value: taint["value"].as_str().map(str::to_owned),
-                effect: string_field(taint, "effect").to_owned(),
+            .map(|taint| {
+                let field = |name| string_field(taint, name);
+                Taint::new(field("key"), field("value"), field("effect"))
             })
             .collect();
         spec.inplace_revision = Some(digest(

@@ -32,14 +32,13 @@ impl State {
             .filter(|machine| machine.status == "Ready" && !machine.locked)
             .collect();
         free.sort_by_key(|machine| (machine.cpu_count, machine.memory_mib));
+        let mut decision = Decision::default();
+        decision.memory = self.memory.clone();
         let mut controllers = Controllers {
             state: self,
             free,
             vm_hosts: running_vm_hosts(vm_hosts, machines),
-            decision: Decision {
-                memory: self.memory.clone(),
-                ..Decision::default()
-            },
+            decision,
         };
         for cluster in self
             .clusters
@@ -491,10 +490,9 @@ impl<'s> Controllers<'s> {
 
     fn report_shortage(&mut self, cluster: &Cluster, pool: &str) {
         let status = self.decision.status.clusters.entry(cluster.uid.clone());
-        status.or_default().conditions.push(Condition {
-            code: ConditionCode::CapacityShort,
-            args: std::iter::once(("pool".to_owned(), pool.into())).collect(),
-        });
+        let args = std::iter::once(("pool".to_owned(), pool.into())).collect();
+        let condition = Condition::new(ConditionCode::CapacityShort, args);
+        status.or_default().conditions.push(condition);
     }
 
     /// Composes a node's VM on the host with the fewest nodes of the pool, then the most free capacity. Returns whether

@@ -219,17 +219,16 @@ impl Node {
             .drain_started_ms
             .map_or_else(Drain::default, |started| {
                 let is_done = now_ms >= started + DRAIN_MS;
-                Drain {
-                    by: DrainBy::Engine,
-                    state: if is_done {
-                        DrainState::Done
-                    } else {
-                        DrainState::Running
-                    },
-                    started_ms: Some(started),
-                    pods_left: if is_done { 0 } else { PODS_PER_NODE },
-                    ..Drain::default()
-                }
+                let mut drain = Drain::default();
+                drain.by = DrainBy::Engine;
+                drain.state = if is_done {
+                    DrainState::Done
+                } else {
+                    DrainState::Running
+                };
+                drain.started_ms = Some(started);
+                drain.pods_left = if is_done { 0 } else { PODS_PER_NODE };
+                drain
             });
 
         let mut node = lifecycle_core::Node::new(&self.cluster, &self.pool, &self.id);
@@ -284,31 +283,31 @@ pub(crate) fn etcd_view(nodes: &[Node], cluster: &str, now_ms: i64) -> EtcdView 
         .filter(|node| node.cluster == cluster)
         .filter_map(|node| {
             let member = node.member.as_ref()?;
-            Some(EtcdMember {
-                member_id: member.id.clone(),
-                name: node.id.clone(),
-                node: Some(node.id.clone()),
-                peer_ips: node
-                    .addresses
-                    .iter()
-                    .filter_map(|address| address.parse().ok())
-                    .collect(),
-                learner: member.is_learner,
-                healthy: if node.is_ready() {
-                    Tri::True
-                } else {
-                    Tri::False
-                },
-                leader: member.is_leader && node.is_ready(),
-            })
+            let mut seen = EtcdMember::default();
+            seen.member_id = member.id.clone();
+            seen.name = node.id.clone();
+            seen.node = Some(node.id.clone());
+            seen.peer_ips = node
+                .addresses
+                .iter()
+                .filter_map(|address| address.parse().ok())
+                .collect();
+            seen.learner = member.is_learner;
+            seen.healthy = if node.is_ready() {
+                Tri::True
+            } else {
+                Tri::False
+            };
+            seen.leader = member.is_leader && node.is_ready();
+            Some(seen)
         })
         .collect();
 
-    EtcdView {
-        as_of_ms: now_ms,
-        reachable: members.iter().any(|member| member.healthy.is_true()),
-        members,
-    }
+    let mut view = EtcdView::default();
+    view.as_of_ms = now_ms;
+    view.reachable = members.iter().any(|member| member.healthy.is_true());
+    view.members = members;
+    view
 }
 
 /// Transfers the etcd leadership of a cluster to the node `to`.

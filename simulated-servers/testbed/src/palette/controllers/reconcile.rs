@@ -6,8 +6,7 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{
-    ClusterObs, ClusterSpec, Decision, Desired, Machine, Observed, Owner, Planner, Power, Repave,
-    World,
+    ClusterObs, ClusterSpec, Decision, Machine, Owner, Planner, Power, Repave, World,
 };
 
 use super::node::{self, CLUSTER_ANNOTATION, NODE_ANNOTATION, Node, POOL_ANNOTATION};
@@ -398,35 +397,31 @@ impl State {
             .collect();
 
         let mut world = World::new(now_ms);
-        world.desired = Desired {
-            clusters: started().map(to_cluster_spec).collect(),
-            ..Desired::default()
-        };
-        world.observed = Observed {
-            as_of_ms: now_ms,
-            machines: machines
-                .iter()
-                .map(|machine| {
-                    self.machine_from_maas(machine, nodes.get(machine.system_id.as_str()).copied())
-                })
-                .collect(),
-            nodes: self
-                .nodes
-                .iter()
-                .filter(|node| {
-                    is_selected(&node.cluster)
-                        && !self.dormant_clusters().any(|uid| uid == node.cluster)
-                })
-                .map(|node| node.to_engine_node(now_ms))
-                .collect(),
-            etcd: started()
-                .map(|c| (c.uid.clone(), node::etcd_view(&self.nodes, &c.uid, now_ms)))
-                .collect(),
-            clusters: started()
-                .map(|cluster| (cluster.uid.clone(), to_cluster_observation(cluster)))
-                .collect::<BTreeMap<_, _>>(),
-            ..Observed::default()
-        };
+        world.desired.clusters = started().map(to_cluster_spec).collect();
+        let observed = &mut world.observed;
+        observed.as_of_ms = now_ms;
+        observed.machines = machines
+            .iter()
+            .map(|machine| {
+                self.machine_from_maas(machine, nodes.get(machine.system_id.as_str()).copied())
+            })
+            .collect();
+        observed.nodes = self
+            .nodes
+            .iter()
+            .filter(|node| {
+                is_selected(&node.cluster)
+                    && !self.dormant_clusters().any(|uid| uid == node.cluster)
+            })
+            .map(|node| node.to_engine_node(now_ms))
+            .collect();
+        observed.etcd = started()
+            .map(|c| (c.uid.clone(), node::etcd_view(&self.nodes, &c.uid, now_ms)))
+            .collect();
+        observed.clusters = started()
+            .map(|cluster| (cluster.uid.clone(), to_cluster_observation(cluster)))
+            .collect::<BTreeMap<_, _>>();
+
         world.memory = self.memory.clone();
         world
     }
@@ -446,31 +441,31 @@ impl State {
         });
 
         let number = |value: u64| u32::try_from(value).unwrap_or(u32::MAX);
-        Machine {
-            system_id: machine.system_id.clone(),
-            hostname: machine.hostname.clone(),
-            // The engine parses MAAS status names.
-            status: serde_json::from_value(machine.status.as_str().into()).unwrap_or_default(),
-            status_since_ms: node
-                .filter(|node| node.owns_machine(machine))
-                .map(|node| node.machine_status_since_ms),
-            locked: machine.locked,
-            zone: machine.zone.clone(),
-            resource_pool: machine.pool.clone(),
-            arch: machine.architecture.clone(),
-            cpu: number(machine.cpu_count),
-            mem_mib: number(machine.memory_mib),
-            disk_gb: vec![number(machine.boot_disk_bytes / 1_000_000_000)],
-            tags: machine.tags.clone(),
-            power: match machine.power_state.as_str() {
-                "on" => Power::On,
-                "off" => Power::Off,
-                "error" => Power::Error,
-                _ => Power::Unknown,
-            },
-            owner,
-            ..Machine::default()
-        }
+        let mut converted = Machine::default();
+        converted.system_id = machine.system_id.clone();
+        converted.hostname = machine.hostname.clone();
+        // The engine parses MAAS status names.
+        converted.status =
+            serde_json::from_value(machine.status.as_str().into()).unwrap_or_default();
+        converted.status_since_ms = node
+            .filter(|node| node.owns_machine(machine))
+            .map(|node| node.machine_status_since_ms);
+        converted.locked = machine.locked;
+        converted.zone = machine.zone.clone();
+        converted.resource_pool = machine.pool.clone();
+        converted.arch = machine.architecture.clone();
+        converted.cpu = number(machine.cpu_count);
+        converted.mem_mib = number(machine.memory_mib);
+        converted.disk_gb = vec![number(machine.boot_disk_bytes / 1_000_000_000)];
+        converted.tags = machine.tags.clone();
+        converted.power = match machine.power_state.as_str() {
+            "on" => Power::On,
+            "off" => Power::Off,
+            "error" => Power::Error,
+            _ => Power::Unknown,
+        };
+        converted.owner = owner;
+        converted
     }
 }
 
@@ -522,12 +517,11 @@ fn to_cluster_observation(cluster: &Cluster) -> ClusterObs {
     } else {
         (None, None)
     };
-    ClusterObs {
-        initialized: cluster.is_initialized,
-        provisioned_ms: cluster.provisioned_ms,
-        update_started_ms: cluster.update_started_ms,
-        deletion_started_ms,
-        abort_started_ms,
-        ..ClusterObs::default()
-    }
+    let mut observation = ClusterObs::default();
+    observation.initialized = cluster.is_initialized;
+    observation.provisioned_ms = cluster.provisioned_ms;
+    observation.update_started_ms = cluster.update_started_ms;
+    observation.deletion_started_ms = deletion_started_ms;
+    observation.abort_started_ms = abort_started_ms;
+    observation
 }
