@@ -3,7 +3,7 @@
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, Desired, EtcdMember, EtcdView, Machine, MachineStatus, NetSpec,
-    NetworkInput, Node, Ownerr, Strategy, Tri, World,
+    NetworkInput, Node, Owner, PoolSpec, Power, Strategy, Tri, World,
 };
 
 const T0: i64 = 1_770_000_000_000;
