@@ -1,6 +1,7 @@
 //! The stored data in `tests/fixtures/stored-data-*` keeps its meaning.
 
 mod approved_upgrade;
+mod cluster_api;
 mod earlier_values;
 mod fence;
 mod fixture;
