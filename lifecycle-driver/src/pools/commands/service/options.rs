@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use call_definitions::{RedactedDebug, Setters, data};
+use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{Owner, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
@@ -58,6 +60,29 @@ impl ServiceOptions {
         self.max_parallel.unwrap_or(1).max(1) as usize
     }
 
+    /// Returns the digest in a saved plan. In that format, an empty list means all, unless `empty_selections` names it.
+    pub(super) fn digest(&self) -> String {
+        let mut form = json!(Self {
+            pools: Some(self.pools.clone().unwrap_or_default()),
+            machines: self.machines.clone().filter(|names| !names.is_empty()),
+            ..self.clone()
+        });
+        let empty: Vec<_> = self.empty_selections().collect();
+        if !empty.is_empty() {
+            form["empty_selections"] = json!(empty);
+        }
+        fingerprint(&form)
+    }
+
+    /// Returns the names of the lists that select nothing.
+    fn empty_selections(&self) -> impl Iterator<Item = &'static str> {
+        let lists = [("machines", &self.machines), ("pools", &self.pools)];
+        let empty = lists
+            .into_iter()
+            .filter(|(_, list)| list.as_ref().is_some_and(Vec::is_empty));
+        empty.map(|(field, _)| field)
+    }
+
     pub(crate) fn to_settings(&self, job: &JobSpec) -> ServiceSettings {
         let parameters = self.parameters.iter().flat_map(|(script, values)| {
             values
@@ -85,10 +110,7 @@ impl ServiceOptions {
 
     /// Returns the warning for an empty list, which a caller may have meant as all machines.
     pub(super) fn empty_selection_warning(&self) -> Option<Problem> {
-        let lists = [("machines", &self.machines), ("pools", &self.pools)];
-        let (field, _) = lists
-            .iter()
-            .find(|(_, list)| list.as_ref().is_some_and(Vec::is_empty))?;
+        let field = self.empty_selections().next()?;
         let message = format!("no machine is selected, because `{field}` is an empty list");
         let hint = format!("omit `{field}` to select all machines");
         Some(Problem::warning(NOTHING_SELECTED, message).hint(hint))
@@ -205,9 +227,9 @@ mod tests {
         let none = ServiceOptions::new().pools([""; 0]);
         assert_eq!(none.clone().pools(["web"]), all.clone().pools(["web"]));
         for (options, is_all) in [(all, true), (none, false)] {
-            let read = ServiceOptions::deserialize(serde_json::json!(options)).unwrap();
+            let read = ServiceOptions::deserialize(json!(options)).unwrap();
             assert_eq!(read.pools.is_none(), is_all);
         }
-        assert!(ServiceOptions::deserialize(serde_json::json!({"pools": null})).is_err());
+        assert!(ServiceOptions::deserialize(json!({"pools": null})).is_err());
     }
 }

@@ -424,7 +424,7 @@ impl ServicePlanner<'_> {
             parameters: parameters_in_plans(&options.parameters, self.scripts),
             ..options.clone()
         };
-        let digest = fingerprint(&masked);
+        let digest = masked.digest();
         let agreement = OperationPlan::new(
             PlanPurpose::Service,
             &snapshot.name,
