@@ -118,7 +118,7 @@ def status_through_kubernetes(folder, url, user):
     }
     (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
     with testbed.start() as servers, testbed.environment(servers):
-        return cli("status", "edge", "--through", "cluster-api", KUBECONFIG=str(folder / "kubeconfig"))
+        return cli("status", "edge", "--backend", "cluster-api", KUBECONFIG=str(folder / "kubeconfig"))
 
 
 def test_endless_empty_pages_from_kubernetes_fail(tmp_path):

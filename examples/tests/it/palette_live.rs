@@ -220,11 +220,11 @@ async fn only_the_named_cluster_is_changed_and_then_restored() {
     assert_eq!(after, before);
     let pool = tenant.fetch_cloud_config_uid().await;
     let pool = format!("PUT /v1/cloudconfigs/maas/{pool}/machinePools/gold");
-    // Each of the two replacements is recorded in an annotation before it begins and when it has ended.
+    // Each of the two replacements records its approval and its nodes before it begins, and removes both afterwards.
     let changes = tenant.write_requests().into_iter();
     let (records, changes): (Vec<_>, Vec<_>) = changes.partition(|it| it.ends_with("/metadata"));
     assert!(changes.iter().all(|it| *it == pool), "{changes:?}");
-    assert_eq!(records.len(), 4, "{records:?}");
+    assert_eq!(records.len(), 8, "{records:?}");
     tenant.testbed.stop().await;
 }
 

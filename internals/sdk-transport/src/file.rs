@@ -1,5 +1,6 @@
 //! Reading files and streams with a size limit, so that a wrong path such as `/dev/zero` cannot exhaust memory.
 
+#[cfg(feature = "client")]
 use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
@@ -20,6 +21,7 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
 ///
 /// # Errors
 /// As [`read_at_most`], and [`ErrorKind::InvalidData`] for another encoding.
+#[cfg(feature = "client")]
 pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
     decode(&read(path)?).map(Cow::into_owned)
 }
@@ -28,6 +30,7 @@ pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
 ///
 /// # Errors
 /// [`ErrorKind::InvalidData`], with the line number, for another encoding.
+#[cfg(feature = "client")]
 pub fn decode(bytes: &[u8]) -> io::Result<Cow<'_, str>> {
     let (text, encoding, has_errors) = encoding_rs::UTF_8.decode(bytes);
     if !has_errors {
@@ -90,6 +93,7 @@ pub fn size_text(bytes: usize) -> String {
 mod tests {
     use super::*;
 
+    #[cfg(feature = "client")]
     #[test]
     fn text_is_decoded_by_its_byte_order_mark_or_rejected() {
         for bytes in [

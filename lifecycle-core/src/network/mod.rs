@@ -17,16 +17,15 @@ use crate::{NetworkInput, NetworkPlan};
 ///
 /// ```
 /// # mod palette_maas { pub use lifecycle_core as lifecycle; }
-/// use palette_maas::lifecycle::{ClusterSpec, Code, Desired, NetSpec, NetworkInput, PoolSpec, Subnet, plan_network};
+/// use palette_maas::lifecycle::{ClusterSpec, Code, NetSpec, NetworkInput, PoolSpec, Subnet, plan_network};
 ///
 /// let network = NetSpec::default().subnet("rack-1").pod_cidr("10.10.0.0/16".parse()?);
 /// let cluster = ClusterSpec::new("prod").control_plane(PoolSpec::control_plane("cp", 3)).network(network);
 /// let rack: Subnet = serde_json::from_str(r#"{"id": "rack-1", "cidr": "10.10.7.0/24", "free_ips": 4}"#)?;
-/// let plan = plan_network(&NetworkInput {
-///     desired: Desired { clusters: vec![cluster], ..Desired::default() },
-///     subnets: vec![rack],
-///     ..NetworkInput::default()
-/// });
+/// let mut input = NetworkInput::default();
+/// input.desired.clusters.push(cluster);
+/// input.subnets.push(rack);
+/// let plan = plan_network(&input);
 ///
 /// assert_eq!((plan.owners["prod"].steady, plan.owners["prod"].peak), (4, 5)); // 3 nodes and the endpoint; 1 to surge
 /// assert_eq!(plan.findings[0].code, Code::CidrOverlap);

@@ -56,7 +56,8 @@ const HALT_AFTER_IDLE_MS: Millis = 48 * 3_600_000;
 /// assert_eq!(plan.peak_machines["edge/cp"], 1);
 ///
 /// // Preview the same request with the rules that Palette follows.
-/// let options = PreviewOptions { planner: Some(Planner::ClusterApi), ..PreviewOptions::default() };
+/// let mut options = PreviewOptions::default();
+/// options.planner = Some(Planner::ClusterApi);
 /// assert!(preview(&world, Some(&request), &options).feasible);
 /// ```
 #[must_use]

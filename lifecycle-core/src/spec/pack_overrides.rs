@@ -9,7 +9,7 @@ use crate::prelude::*;
 pub type Patch = serde_json::Value;
 
 /// Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`.
-// The order of the fields is part of stored revisions and saved plans.
+// The JSON form is part of stored revisions and saved plans.
 #[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = require_an_override)]

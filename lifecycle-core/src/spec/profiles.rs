@@ -9,7 +9,7 @@ use crate::Code;
 use crate::prelude::*;
 
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
-// The order of the fields is part of stored revisions and saved plans.
+// The JSON form is part of stored revisions and saved plans.
 #[data(exhaustive, Default, Eq, New)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterProfile {
@@ -37,7 +37,7 @@ pub struct ClusterProfile {
 }
 
 /// Palette add-on profile of a cluster, such as a load balancer or monitoring.
-// The order of the fields is part of stored revisions and saved plans.
+// The JSON form is part of stored revisions and saved plans.
 #[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct AddonProfile {

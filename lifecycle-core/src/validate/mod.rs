@@ -29,7 +29,9 @@ use crate::{
 /// use palette_maas::lifecycle::{ClusterSpec, Code, Desired, PoolSpec, validate};
 ///
 /// let cluster = ClusterSpec::new("prod").control_plane(PoolSpec::control_plane("cp", 4));
-/// let findings = validate(&Desired { clusters: vec![cluster], ..Desired::default() });
+/// let mut desired = Desired::default();
+/// desired.clusters.push(cluster);
+/// let findings = validate(&desired);
 ///
 /// assert_eq!(findings[0].code, Code::CpSizeEven);
 /// assert_eq!(findings[0].path, "/clusters/0/control_plane/size");

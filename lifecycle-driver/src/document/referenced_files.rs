@@ -78,6 +78,6 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
     }
     file::decode(bytes).map(Into::into).map_err(|error| {
-        Error::invalid_input(format!("{file} is {error}")).with_hint("save the file as UTF-8 text")
+        Error::invalid_input(format!("{file} is {error}")).with_hint("save the file as UTF-8")
     })
 }

@@ -1,7 +1,7 @@
 //! The stored form of a plan, and its conversion to and from the [`OperationPlan`] with which the driver computes.
 //!
 //! The format encodes some facts in `document` and among the settings, and only this file knows how. The checksum
-//! covers the order of the fields.
+//! covers the whole JSON form.
 
 use std::collections::BTreeMap;
 

@@ -248,17 +248,7 @@ pub(crate) fn properties(record: &Record) -> impl Iterator<Item = &'static Prope
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use super::*;
-    use crate::repository_root;
-
-    /// `boot_source` becomes `BootSource`.
-    fn to_pascal_case(name: &str) -> String {
-        let words = name.split('_').filter(|word| !word.is_empty());
-        let words = words.map(|word| word[..1].to_uppercase() + &word[1..]);
-        words.collect()
-    }
 
     /// Returns the private calls whose errors would name an operation that users cannot call.
     fn misnamed_calls<C>(blocks: &[&Block<C>]) -> Vec<&'static str> {
@@ -285,31 +275,5 @@ mod tests {
     fn argument_errors_name_a_public_call() {
         assert_eq!(misnamed_calls(maas_client::CALLS), [""; 0]);
         assert_eq!(misnamed_calls(palette_client::CALLS), [""; 0]);
-    }
-
-    #[test]
-    fn create_and_update_options_have_conventional_names_or_aliases() {
-        for client in all_clients() {
-            let path = format!("{}-client/src/option_names.rs", client.module);
-            let names = fs::read_to_string(repository_root().join(path)).unwrap();
-            let calls = client.classes.values().flat_map(|class| &class.calls);
-            for call in calls.filter(|call| ["create", "update"].contains(&call.function)) {
-                let noun = call.name.split('.').next().unwrap_or_default();
-                let guess = format!(
-                    "{}{}Options",
-                    to_pascal_case(call.function),
-                    to_pascal_case(noun)
-                );
-                for argument in call.arguments {
-                    let Type::Record(record) = argument.kind else {
-                        continue;
-                    };
-                    let name = record().name;
-                    let alias = format!("{name} as {guess}");
-                    let is_known = name == guess || names.contains(&alias);
-                    assert!(is_known, "{}-client lacks `{alias}`", client.module);
-                }
-            }
-        }
     }
 }

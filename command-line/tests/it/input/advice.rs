@@ -12,7 +12,12 @@ async fn error_names_the_real_cause() {
     write("workers.conf", b"clusters:\n- name: lab\n\tcluster: {}\n");
     for (pool, rest, command, expected) in [
         ("erase: true", "", "check pools.yaml", "must be one of none"),
-        ("user_data: ./packed", "", "check pools.yaml", "gzip"),
+        (
+            "user_data: ./packed",
+            "",
+            "check pools.yaml",
+            "not valid UTF-8",
+        ),
         (
             "",
             "kubernetes: {kubeconfig: workers.conf}",

@@ -86,6 +86,19 @@ family! {
     lifecycle::Finding, lifecycle::Machine, lifecycle::MachineSet, lifecycle::Memory, lifecycle::Node,
     lifecycle::Observed, lifecycle::Owner, lifecycle::Plan, lifecycle::Policy, lifecycle::PoolFigures,
     lifecycle::PoolSpec, lifecycle::Request, lifecycle::Step, lifecycle::Taint, lifecycle::Verb, lifecycle::World,
+    driver::Difference, driver::Figure, driver::Holder, driver::OfflinePreview, lifecycle::Args, lifecycle::Change,
+    lifecycle::ClusterMemory, lifecycle::Condition, lifecycle::ConditionCode, lifecycle::DeployMode,
+    lifecycle::DiagnosticCode, lifecycle::DrainBy, lifecycle::DrainState, lifecycle::EraseRate, lifecycle::Etcd,
+    lifecycle::EtcdMember, lifecycle::EtcdView, lifecycle::Exclusion, lifecycle::Explain, lifecycle::FleetStatus,
+    lifecycle::ForceDelete, lifecycle::Guard, lifecycle::Id, lifecycle::Limits, lifecycle::MachineMemory,
+    lifecycle::MachineStatus, lifecycle::Maintenance, lifecycle::MassFailure, lifecycle::MemberKind, lifecycle::Millis,
+    lifecycle::NetSpec, lifecycle::NetworkInput, lifecycle::NetworkOwner, lifecycle::NetworkPlan, lifecycle::NodeFacts,
+    lifecycle::NodeMemory, lifecycle::Opening, lifecycle::OwnerRule, lifecycle::PackValueChange, lifecycle::PcgObs,
+    lifecycle::PcgSpec, lifecycle::PendingAction, lifecycle::PlannedAllocation, lifecycle::Planner,
+    lifecycle::PoolMemory, lifecycle::PoolStatus, lifecycle::Power, lifecycle::Progress, lifecycle::RecordField,
+    lifecycle::Repave, lifecycle::Rev, lifecycle::Rollout, lifecycle::RolloutMemory, lifecycle::Status,
+    lifecycle::StepTime, lifecycle::Subnet, lifecycle::SubnetUse, lifecycle::Timings, lifecycle::Tri,
+    lifecycle::Unblock, lifecycle::UnblockKind, lifecycle::Verdict, lifecycle::WindowSchedule,
 }
 
 family! {
@@ -98,6 +111,7 @@ family! {
     []
     driver::AnyDocument, driver::ClusterApiDriver, driver::DocumentSet, driver::Driver, driver::ProfileSelector,
     driver::SetPlan, pools::PoolDriver, pools::PoolsSource, pools::ServiceTargets, lifecycle::ForceDeleteQuery,
+    driver::DocumentRef<'static>, lifecycle::WorldBuilder,
     lifecycle::WorldSource, maas::Client, maas::ClientBuilder, palette::Client, palette::ClientBuilder,
 }
 

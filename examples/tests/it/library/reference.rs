@@ -14,7 +14,7 @@ fn identifiers(code: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// Returns the names that a module documents. It exports all others as hidden items.
+/// Returns the names that a module documents.
 fn documented_names(module: &str) -> BTreeSet<String> {
     let source = read_to_string(format!("../palette-maas/src/{module}.rs")).unwrap();
     let lists = source.split("#[doc(inline)]").skip(1);
@@ -38,6 +38,15 @@ fn front_pages_list_every_collection_and_handle() {
     }
     check("maas-client", maas::CALLS);
     check("palette-client", palette::CALLS);
+}
+
+#[test]
+fn every_export_has_a_page() {
+    for module in MODULES {
+        let source = read_to_string(format!("../palette-maas/src/{module}.rs")).unwrap();
+        let documented = source.matches("#[doc(inline)]").count();
+        assert_eq!(source.matches("\npub use ").count(), documented, "{module}");
+    }
 }
 
 #[test]

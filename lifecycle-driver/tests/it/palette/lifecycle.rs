@@ -186,7 +186,8 @@ async fn create_upgrade_and_delete_leave_no_resources() {
     // The engine's own actions never reach Palette, and a refused request is not sent.
     let sent = write_summaries(&fixture.testbed);
     let expected = [
-        "POST", "POST", "PATCH", "PATCH", "PATCH", "PATCH", "PATCH", "DELETE", "DELETE",
+        "POST", "POST", "PATCH", "PATCH", "PATCH", "PATCH", "PATCH", "PATCH", "PATCH", "DELETE",
+        "DELETE",
     ];
     let methods: Vec<&str> = sent
         .iter()
@@ -194,11 +195,11 @@ async fn create_upgrade_and_delete_leave_no_resources() {
         .collect();
     assert_eq!(methods, expected, "{sent:?}");
     assert!(
-        sent[3].ends_with("/profiles") && sent[4].ends_with("/repave/approve"),
+        sent[4].ends_with("/profiles") && sent[5].ends_with("/repave/approve"),
         "{sent:?}"
     );
     // The deletion first records its machines, on the cloud account.
-    assert!(sent[6].contains("/cloudaccounts/"), "{sent:?}");
+    assert!(sent[8].contains("/cloudaccounts/"), "{sent:?}");
     assert!(sent.iter().all(|call| call.contains(" /v1/")), "{sent:?}");
 }
 

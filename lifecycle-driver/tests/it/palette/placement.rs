@@ -155,7 +155,7 @@ async fn install(driver: &Driver, gateway: &GatewayDocument) -> Result<Installed
     driver
         .clone()
         .gateway_manifest(manifest)
-        .apply(gateway, &ApplyOptions::new())
+        .apply(gateway, &ApplyOptions::new().approve_repave(true))
         .await
 }
 

@@ -252,7 +252,6 @@ fn every_operation_is_generated() {
     let builds_a_driver = [
         "cluster_api",
         "for_gateway",
-        "gateway_manifest",
         "from_env",
         "maas_api_key",
         "policy",
@@ -265,10 +264,6 @@ fn every_operation_is_generated() {
     ];
     let mut exceptions = Vec::from(builds_a_driver.map(|name| (name, "it only builds a driver")));
     exceptions.extend(changes_nothing.map(|name| (name, "it only builds a document or a text")));
-    exceptions.extend([
-        ("ask", "it calls the other methods"),
-        ("start", "it calls the other methods"),
-    ]);
     assert_covered(&methods, is_generated, &exceptions);
 }
 
