@@ -222,3 +222,16 @@ async fn plans_of_machine_pools_report_each_denied_read() {
         .await;
     assert_eq!(denials.silent, [""; 0]);
 }
+
+#[tokio::test]
+async fn deletion_preview_lists_a_skipped_check_in_its_warnings() {
+    let lab = ProfilesFixture::start().await;
+    lab.apply().await.unwrap();
+    let _fault = inject_fault(&lab.testbed, forbid("GET", "/v1/cloudaccounts/maas"));
+
+    let preview = lab.driver.preview_delete("shop").await.unwrap();
+    let messages = Vec::from_iter(preview.warnings.iter().map(|it| it.message.as_str()));
+    let skipped = r#"cannot check whether a cloud account of cluster "shop" remains"#;
+    assert_eq!(messages, [skipped]);
+    assert_eq!(preview.blockers, []);
+}

@@ -119,7 +119,8 @@ async fn no_field_change_is_silently_ignored() {
             {
                 blocker.code == "E_CAPACITY"
             }
-            (Edit::CarriedOut, None) => {
+            // A plan that lacks machines still lists its changes.
+            (Edit::CarriedOut, _) if outcome.blockers.iter().all(|it| it.code == "E_CAPACITY") => {
                 let replaces = outcome.changes.iter().any(Change::replaces_nodes);
                 !outcome.changes.is_empty()
                     && replaces_nodes(&field).is_none_or(|it| it == replaces)

@@ -120,11 +120,12 @@ async fn pools_are_updated_in_the_configured_update_order() {
     assert_eq!(rolled_pools(&events), ["workers", "canary"]);
     assert_eq!(fixture.driver.preview(&newest).await.unwrap().changes, []);
     let sent = write_summaries(&fixture.testbed);
-    let [.., last_change, end_of_record] = &sent[..] else {
+    let [.., last_change, end_of_record, end_of_approval] = &sent[..] else {
         panic!("{sent:?}");
     };
     assert!(last_change.ends_with("/canary"), "{sent:?}");
     assert!(end_of_record.ends_with("/metadata"), "{sent:?}");
+    assert!(end_of_approval.ends_with("/metadata"), "{sent:?}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -90,8 +90,10 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
     let update = Update::run(&fixture, &next).await;
     assert_eq!(
         written_endpoints(&fixture, before),
-        ["metadata", "workers", "profiles", "approve", "metadata"],
-        "the pool first, between the start and the end of the rollout's record"
+        [
+            "metadata", "metadata", "workers", "profiles", "approve", "metadata", "metadata"
+        ],
+        "the pool first, between the start and the end of the approval and of the rollout's record"
     );
     assert_eq!(update.count_new_nodes(), [3, 0]);
 
@@ -140,8 +142,10 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         }
     }
     update.finish().await.unwrap();
-    // One write of the metadata sets the tags. The others record the two groups of requests, and their end.
+    // One write of the metadata sets the tags. The others record the approval and the two groups of requests, and the
+    // end of both records.
     let expected = [
+        "metadata",
         "metadata",
         "metadata",
         "backup",
@@ -150,6 +154,7 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         "metadata",
         "clusterConfig",
         "workers",
+        "metadata",
         "metadata",
     ];
     assert_eq!(written_endpoints(&fixture, before), expected);

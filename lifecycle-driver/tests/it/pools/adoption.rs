@@ -235,6 +235,7 @@ async fn bad_input_is_refused_before_any_write() {
             "pool \"db\" is not in the document",
         ),
         (AdoptOptions::new(), "no machines were selected"),
+        (named(&[]).zone("default"), "`machines` is an empty list"),
         (AdoptOptions::new().tags([""]), "the tag filter is empty"),
         (AdoptOptions::new().zone(" "), "the zone filter is empty"),
         (with(vec![String::new()]), "a machine name is empty"),
