@@ -58,7 +58,9 @@ def _prepare_python(_: list[Program], released: Path, build: Build) -> Runner:
             return run([python, program.path], released, PYTHONPATH="")
         test = f"{package}/tests/test_readme.py::test_the_examples_run[{program.path}]"
         options = ["-p", "no:cacheprovider", "--tb=short", "--show-capture=no", "--no-header"]
-        return run([python, "-m", "pytest", *options, test], released, MANUAL_ROOT=str(released), PYTHONPATH="")
+        # The test environment has no package metadata, so pytest cannot find the plugin by its entry point.
+        variables = {"MANUAL_ROOT": str(released), "PYTHONPATH": "", "PYTEST_PLUGINS": "palette_maas._pytest"}
+        return run([python, "-m", "pytest", *options, test], released, **variables)
 
     return run_program
 
