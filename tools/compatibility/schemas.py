@@ -1,6 +1,7 @@
 """Comparison of the JSON Schemas of the documents and of the engine's input and output."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -21,6 +22,8 @@ OUTPUTS = {
     "rebuild",
     "refusal",
 }
+
+ERROR_CODE = re.compile(r"[EW]_[A-Z_]+")
 
 Schema = dict[str, Any]
 
@@ -68,6 +71,7 @@ class _Comparison:
         if _alternatives(old) or _alternatives(new):
             yield from self._compare_alternatives(old, new, field, ancestors)
         else:
+            yield from self._lost_values(old, new, field)
             yield from (Change(self._names(field), change) for change in self._narrowed_values(old, new))
         yield from self._compare_properties(old, new, field, ancestors)
         for keyword, suffix in (("items", "[]"), ("additionalProperties", "")):
@@ -116,12 +120,21 @@ class _Comparison:
                 yield Change(self._names(prefix + name), f"the default was {json.dumps(_default(before))}")
             yield from self.compare(before, after, prefix + name, ancestors)
 
+    def _lost_values(self, old: Schema, new: Schema, field: str) -> Iterator[Removal | Change]:
+        """A removed error code is one difference, however many schemas list it."""
+        new_values = _values(new)
+        for value in _values(old) or ():
+            if new_values is None or value in new_values:
+                continue
+            if isinstance(value, str) and ERROR_CODE.fullmatch(value):
+                yield Removal("error code", (value,))
+            else:
+                yield Change(self._names(field), f"lost the value {json.dumps(value)}")
+
     def _narrowed_values(self, old: Schema, new: Schema) -> Iterator[str]:
         old_values, new_values = _values(old), _values(new)
         if new_values is not None and old_values is None:
             yield f"accepts only {json.dumps(new_values)}"
-        elif new_values is not None and old_values is not None:
-            yield from (f"lost the value {json.dumps(value)}" for value in old_values if value not in new_values)
         if "type" in new and not set(_as_list(old.get("type"))) <= set(_as_list(new["type"])):
             yield f"the type was {json.dumps(old.get('type'))}"
         if self.name in OUTPUTS:

@@ -45,6 +45,11 @@ def test_field_may_accept_more_but_not_less(compare, narrow, wide, description):
     assert compare(record(x=wide), record(x=narrow)) == [f"changed field: cluster.yaml: x: {description}"]
 
 
+def test_lost_error_code_is_reported_as_its_removal(compare):
+    old, new = record(code={"enum": ["E_OLD", "E_KEPT"]}), record(code={"enum": ["E_KEPT"]})
+    assert compare(old, new, "finding") == ["removed error code: E_OLD"]
+
+
 def test_input_may_not_require_more(compare):
     assert compare(record("x", x=TEXT), record(x=TEXT | {"default": "a"})) == []
     assert compare(record(x=TEXT), record("x", x=TEXT)) == ["changed field: cluster.yaml: x: is required"]
