@@ -165,6 +165,7 @@ features:
 # Less common fields, grouped by section. docs/reference/cluster.md gives the type and default of every field.
 #
 # cluster_profile
+#   version                    Also accepts latest. Without a version, a running cluster keeps the one that it has.
 #   uid                        Selects the profile by UID instead of by name and version.
 #   variables                  Values for the profile's variables, by variable name.
 #   tag                        In an entry of `packs`: the pack version, if it differs from the profile.
@@ -174,15 +175,15 @@ features:
 #   routable_pods              Set to true if clusters share a routed pod network, so their pod ranges must differ.
 # machines (in any pool)
 #   arch                       amd64 or arm64. Palette does not allocate by architecture: use a tag or resource pool.
-#   spread_by                  Prefix of the MAAS tags to spread nodes across, such as "rack-". Used only for planning.
+#   spread_by                  Prefix of the MAAS tags to spread nodes across. Only planning honors it; `apply` refuses it.
 # control_plane and workers
 #   annotations                Annotations for the pool's nodes.
 #   health_check_override      YAML text with MachineHealthCheck settings for Palette. A change replaces the nodes.
 #   taints                     Node taints, each with a key, value and effect.
-#   max_unhealthy              Stop replacing unhealthy nodes above this number or percentage. Palette ignores it.
-#   drain_deadline_s           Maximum time to drain a node, in seconds. Palette ignores it.
-#   on_drain_deadline          After the deadline: wait, or force (disregard disruption budgets). Palette ignores it.
-#   erase                      How to erase disks on release: none, quick or secure. Used only for planning.
+#   max_unhealthy              Stop replacing unhealthy nodes above this number or percentage. Cluster API only.
+#   drain_deadline_s           Maximum time to drain a node, in seconds. Cluster API only.
+#   on_drain_deadline          After the deadline: wait, or force (disregard disruption budgets). Cluster API only.
+#   erase                      Disk erasure on release: none, quick or secure. Only planning honors it; `apply` refuses it.
 # control_plane
 #   allow_large_control_plane  Allows 7 control-plane nodes with Palette.
 # workers

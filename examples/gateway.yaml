@@ -5,8 +5,8 @@
 #
 # Never write a secret in this file. Name its source instead: {env: NAME}, {file: PATH} or prompt.
 #
-# `apply` accepts but does not use the fields marked "Vendor installer only". To use those settings, install the
-# gateway with Palette's own installer, as docs/reference/gateway-rules.md describes.
+# `apply` cannot use the fields marked "Vendor installer only", and refuses those that would change the gateway. To use
+# them, install the gateway with Palette's own installer, as docs/reference/gateway-rules.md describes.
 
 # Version of the document format. The only version is 1.
 schema_version: 1
@@ -68,7 +68,7 @@ machines:
   # arch: amd64
   # MAAS tags that a machine must have. Add tags only after the gateway is installed; adding them replaces its nodes.
   # tags: [ssd]
-  # Prefix of the MAAS tags to spread nodes across. Used only for planning: Palette spreads nodes only across zones.
+  # Prefix of the MAAS tags to spread nodes across. `apply` refuses it: Palette spreads nodes only across zones.
   # spread_by: rack-
 
 # If no spare machine is free, an upgrade can wait for one (wait, the default), remove the old node first

@@ -13,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type WindowOptions } from './operation-options.js';
+import { APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type PruneOptions, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
@@ -186,10 +186,10 @@ export function setArgument(set: DocumentSet): { documents: object[]; unused_pat
 
 /** @internal Returns the argument of a set's preview, and the options that remain for the call. */
 export function setPreviewArgument(
-  set: DocumentSet, given: (OperationOptions & SetScheduleOptions) | undefined,
+  set: DocumentSet, given: (OperationOptions & PruneOptions & SetScheduleOptions) | undefined,
 ): { argument: object; options: OperationOptions } {
-  const { concurrency, failFast, ...options } = optionsOf(given);
-  return { argument: { ...setArgument(set), options: { concurrency, failFast } }, options };
+  const { concurrency, failFast, prune, ...options } = optionsOf(given);
+  return { argument: { ...setArgument(set), options: { concurrency, failFast, prune } }, options };
 }
 
 const SET_OPTIONS = {

@@ -19,7 +19,7 @@ import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { environment, lifecycle, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, APPLY_OPTIONS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions,
+  APPLY_LIMITS, APPLY_OPTIONS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions, type PruneOptions,
   rejectUnknown, splitLimits,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
@@ -30,7 +30,7 @@ import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions,
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, type DescriptiveField, GatewayDocument, type GatewayDocumentInput, ProfileDocument, type ProfileDocumentInput, type WithPatches, type WithUndefined, Written } from './documents.js';
-export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions } from './operation-options.js';
+export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, PruneOptions } from './operation-options.js';
 export { Operation, OperationStopped } from './operation.js';
 export type { DocumentCheck, DocumentKind, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type {
@@ -273,7 +273,7 @@ export class Driver {
   }
 
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
-  preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
+  preview(documents: DocumentSet, options?: OperationOptions & PruneOptions & SetScheduleOptions): Promise<SetPreview>;
   /** Returns what applying a profile document would publish, without changing anything. */
   preview(document: ProfileDocumentInput, options?: OperationOptions): Promise<ProfilePreview>;
   /**
@@ -282,13 +282,16 @@ export class Driver {
    * Accepts a cluster or gateway document. The result shows which nodes would be replaced and whether that needs
    * approval. `blockers` lists the problems that would prevent the operation.
    */
-  preview(document: ClusterInput | GatewayDocumentInput, options?: OperationOptions): Promise<ClusterPreview>;
-  async preview(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
+  preview(document: ClusterInput | GatewayDocumentInput, options?: OperationOptions & PruneOptions): Promise<ClusterPreview>;
+  async preview(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions & PruneOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
     if (document instanceof DocumentSet) {
       const asked = setPreviewArgument(document, options);
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
     }
-    return this.#ask('preview', kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
+    const { prune = false, ...others } = optionsOf(options);
+    if (typeof prune !== 'boolean') throw invalidInput('`prune` must be a boolean');
+    const result = kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview';
+    return this.#ask(prune ? 'preview_with_prune' : 'preview', result, written(document), others);
   }
 
   /** Exports an installed gateway as a document, which refers to environment variables for its secrets. */

@@ -132,7 +132,10 @@ export interface AddonProfile {
    * `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
    */
   variables?: Record<string, VariableValue>;
-  /** Version of the add-on profile. Default: the highest published version that is not a pre-release. */
+  /**
+   * Version of the add-on profile, or `latest` for the highest published version that is not a pre-release. Default:
+   * the attached version, or `latest` if none is attached and in a run that applies the profile's document too.
+   */
   version?: string | null;
 }
 
@@ -279,7 +282,7 @@ export type Arch = 'amd64' | 'arm64';
 
 /** Settings for scheduled backups of the cluster's Kubernetes objects and volumes. */
 export interface BackupPolicy {
-  /** Include persistent volumes in the backups. Default: `false`. */
+  /** Include persistent volumes in the backups. Default: `true` for a new policy. An existing policy keeps its value. */
   include_all_disks?: boolean;
   /**
    * Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup
@@ -429,15 +432,12 @@ export type ClusterChange = {
  * commented example.
  */
 export interface ClusterDocument {
-  /**
-   * Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
-   * document attached it. Other profiles of the cluster are not changed. Default: none.
-   */
+  /** Palette add-on profiles to attach, upgrade and configure. Default: none. */
   addon_profiles?: AddonProfile[];
   /**
    * Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
-   * manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-   * field is ignored, so use `addon_profiles` instead. Default: none.
+   * manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, use
+   * `addon_profiles` instead. Default: none.
    */
   addons?: string[];
   /** Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`. */
@@ -478,35 +478,23 @@ export interface ClusterDocument {
   max_lost?: Pct | null;
   /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33. */
   name: string;
-  /**
-   * Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
-   * this field, Palette keeps its namespaces and quotas.
-   */
+  /** Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. */
   namespaces?: NamespaceDocument[] | null;
   /** IP address ranges for machines, pods and services. */
   network?: NetworkDocument;
   /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
-  /**
-   * Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
-   * Palette keeps its setting.
-   */
+  /** Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`. */
   pause_agent_upgrades?: boolean | null;
-  /**
-   * Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
-   * it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
-   */
+  /** Role bindings that Palette creates in the cluster. Default: none. */
   role_bindings?: RoleBindingDocument[] | null;
   /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
-  /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
+  /** Public SSH keys that are authorized to log in to the nodes, each as a line of `authorized_keys`. Default: none. */
   ssh_keys?: string[];
   /** Palette tags for the cluster, each either `key:value` or a single word. Default: none. */
   tags?: string[];
-  /**
-   * IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
-   * field, Palette keeps its value.
-   */
+  /** IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. */
   time_zone?: string | null;
   /**
    * Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
@@ -586,10 +574,12 @@ export interface ClusterPreview {
   /** The cluster's name. */
   name: string;
   /**
-   * Whether `apply` needs approval because it replaces nodes. See
+   * Whether `apply` needs approval because it replaces nodes, or removes a pool that has some. See
    * `approve_repave`.
    */
   needs_approval: boolean;
+  /** The settings and pools that the cluster has, and that no document has set. `apply` keeps them. */
+  not_managed?: string[];
   /** The steps and risks of the change. Empty if the change is infeasible as a whole. */
   plan: Plan;
   /**
@@ -643,8 +633,9 @@ export interface ClusterProfile {
   /** Values for the profile's variables, keyed by variable name. Default: none. */
   variables?: Record<string, string>;
   /**
-   * Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-   * highest published version that is not a pre-release.
+   * Version of the cluster profile, or `latest` for the highest published version that is not a pre-release. It needs
+   * `name`. Default: the attached version, or `latest` for a new cluster and in a run that applies the profile's
+   * document too.
    */
   version?: string | null;
 }
@@ -714,7 +705,7 @@ export interface ClusterSpec {
 }
 
 /** The stable code of a refusal or a warning. */
-export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'W_EMPTY_VALUE' | 'W_NO_ZONES' | 'W_NO_PROGRESS' | 'W_NOT_REPORTED' | 'W_BINDING_KEPT' | 'W_NAMESPACE_KEPT' | 'E_NOT_MENTIONED' | 'W_SAME_REVISION';
+export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'E_UNSENT_CONSTRAINT' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'E_EMPTY_VALUE' | 'W_NO_ZONES' | 'W_NO_PROGRESS' | 'W_NOT_REPORTED' | 'W_NAMESPACE_KEPT' | 'E_NOT_MENTIONED' | 'W_SAME_REVISION';
 
 /** A status condition of a cluster or gateway, such as a lost etcd quorum or a shortage of machines. */
 export interface Condition {
@@ -736,12 +727,9 @@ export interface ControlPlaneDocument {
   allow_large_control_plane?: boolean;
   /** Allow workloads to be scheduled on the control-plane nodes. Default: `false`. */
   allow_workloads?: boolean;
-  /**
-   * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-   * you omit this field, Palette keeps its annotations.
-   */
+  /** Kubernetes annotations that Palette sets on the pool's nodes. Default: none. */
   annotations?: Record<string, string> | null;
-  /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
+  /** Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900. */
   drain_deadline_s?: number;
   /**
    * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
@@ -751,8 +739,7 @@ export interface ControlPlaneDocument {
   erase?: Erase;
   /**
    * YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-   * you omit this field, Palette keeps its value.
+   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
    */
   health_check_override?: string | null;
   /**
@@ -778,7 +765,7 @@ export interface ControlPlaneDocument {
   name?: string;
   /**
    * Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-   * node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+   * node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
    */
   on_drain_deadline?: OnDrainDeadline;
   /**
@@ -1844,9 +1831,9 @@ export interface MachineRequirements {
   /** MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. */
   resource_pool: string;
   /**
-   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
-   * `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
-   * Cluster API ignore this field.
+   * Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With `managed_by:
+   * engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and Cluster API do
+   * not support this field.
    */
   spread_by?: string | null;
   /**
@@ -1938,7 +1925,7 @@ export interface Memory {
   v?: number;
 }
 
-/** A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette. */
+/** A Kubernetes namespace that Palette creates, with its resource quota. */
 export interface NamespaceDocument {
   /** Maximum number of CPU cores, such as `4` or `0.5`. A value of 0 removes the limit. */
   cpu_cores?: unknown | null;
@@ -3357,6 +3344,11 @@ export interface SavedPlan {
   name: string;
   /** The endpoints that the plan is valid for. */
   place: Endpoints;
+  /**
+   * Whether the plan for the document of a Palette cluster or gateway removes the settings that no document has set.
+   * Such a plan without this field removes them too.
+   */
+  prune?: boolean | null;
   /** The operation that the plan is for. */
   purpose: Purpose;
   /**
@@ -3760,12 +3752,9 @@ export type WorkState = 'open' | 'unknown';
 
 /** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {
-  /**
-   * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-   * you omit this field, Palette keeps its annotations.
-   */
+  /** Kubernetes annotations that Palette sets on the pool's nodes. Default: none. */
   annotations?: Record<string, string> | null;
-  /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
+  /** Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900. */
   drain_deadline_s?: number;
   /**
    * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
@@ -3775,8 +3764,7 @@ export interface WorkerPoolDocument {
   erase?: Erase;
   /**
    * YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-   * you omit this field, Palette keeps its value.
+   * `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
    */
   health_check_override?: string | null;
   /**
@@ -3788,7 +3776,6 @@ export interface WorkerPoolDocument {
   /**
    * YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
    * and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
-   * If you omit this field, Palette keeps its value.
    */
   kubeadm_override?: string | null;
   /** Kubernetes labels to set on the pool's nodes. Default: none. */
@@ -3807,8 +3794,8 @@ export interface WorkerPoolDocument {
   max_size?: number | null;
   /**
    * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-   * API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
-   * In a pool of one or two, `40%` allows one node. Default: `40%`.
+   * API, a value of 0 disables the replacement of unhealthy nodes. Palette does not support this
+   * field. In a pool of one or two, `40%` allows one node. Default: `40%`.
    */
   max_unhealthy?: Pct;
   /** Minimum number of nodes for autoscaling. If you set this field, also set `max_size`. */
@@ -3822,7 +3809,7 @@ export interface WorkerPoolDocument {
   node_repave_interval_s?: number;
   /**
    * Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-   * node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+   * node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
    */
   on_drain_deadline?: OnDrainDeadline;
   /**

@@ -47,12 +47,18 @@ export interface WindowOptions {
   ignoreWindows?: boolean | undefined;
 }
 
+/** The option of {@link Driver.apply} that {@link Driver.preview} has too. */
+export interface PruneOptions {
+  /** Also remove the settings and worker pools that no document has set. A saved plan remembers this. */
+  prune?: boolean | undefined;
+}
+
 /** Options for {@link Driver.apply}. */
-export interface ApplyOptions extends ApplyLimits {
+export interface ApplyOptions extends ApplyLimits, PruneOptions {
   /**
-   * Approve replacing nodes.
+   * Approve replacing nodes, and removing a pool that has nodes.
    *
-   * Without it, a call that would replace nodes fails with `APPROVAL_NEEDED` before it changes anything. The error's
+   * Without it, such a call fails with `APPROVAL_NEEDED` before it changes anything. The error's
    * `details.replaces` lists the nodes. Resuming an approved call needs no second approval.
    */
   approveRepave?: boolean | undefined;
@@ -88,9 +94,9 @@ export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 /** @internal The limits of `apply` for a cluster. */
-export const CLUSTER_LIMITS = [...APPLY_LIMITS, 'failFast'];
+export const CLUSTER_LIMITS = [...APPLY_LIMITS, 'failFast', 'prune'];
 /** @internal The options of `apply` for any kind of document. A set accepts all of them. */
-export const APPLY_OPTIONS = [...APPLY_LIMITS, 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig', 'concurrency', 'failFast'];
+export const APPLY_OPTIONS = [...APPLY_LIMITS, 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig', 'concurrency', 'failFast', 'prune'];
 
 /** @internal Converts a `file:` URL to the path that the native module reads. */
 export function pathIfUrl(value: unknown): unknown {
@@ -101,10 +107,10 @@ export function pathIfUrl(value: unknown): unknown {
  * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
  * cannot disable the limit.
  */
-export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
-  const { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, maxLost = null } = limits;
+export function limitsOf(limits: ApplyLimits & PruneOptions & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
+  const { timeoutMs, ignoreWindows, failFast, prune, bootstrapKubeconfig, maxLost = null } = limits;
   const plan = pathIfUrl(limits.plan ?? null);
-  return { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('maxLost' in limits && { maxLost }) };
+  return { timeoutMs, ignoreWindows, failFast, prune, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */

@@ -9,11 +9,11 @@ from driver_methods import DOCUMENTS
 from polling import RARE_POLLS
 from run_options import APPROVED, CLUSTER, CLUSTER_CASES, POOLS, TOO_LARGE, UPGRADE
 
-from palette_maas import Error, InvalidInputError, maas, testbed
+from palette_maas import Error, InvalidInputError, maas, palette, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
 from palette_maas.pools import PoolDriver, PoolsDocument
 
-TESTED_BELOW = {"plan", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig"}
+TESTED_BELOW = {"plan", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig", "prune"}
 
 
 @pytest.fixture
@@ -78,6 +78,28 @@ def test_unknown_option_fails_before_any_request(bed, driver, wrap, option, valu
         with pytest.raises(InvalidInputError, match=f"`{option}`"):
             method(argument, **{option: value}).result()
     assert bed.history() == []
+
+
+def test_prune(driver, wrap):
+    driver.apply(CLUSTER).result()
+    palette.Client.from_env().cluster(CLUSTER["name"]).set_tags(["env:lab"])
+    assert driver.preview(CLUSTER).not_managed == ["tags/env"]
+    assert [driver.preview(wrap(CLUSTER), prune=it).has_changes for it in (False, True)] == [False, True]
+    for prune, tags in [(False, ["env:lab"]), (True, [])]:
+        assert outcome(driver, wrap(CLUSTER), prune=prune) == "ok"
+        assert driver.describe(CLUSTER["name"]).tags == tags
+
+
+def test_only_a_written_default_names_its_setting(driver, tmp_path):
+    omitting = CLUSTER | {"control_plane": {key: CLUSTER["control_plane"][key] for key in ("size", "machines")}}
+    driver.apply(omitting).result()
+    palette.Client.from_env().cluster(CLUSTER["name"]).update_node_pool("control-plane", workers_on_control_plane=True)
+
+    for written, has_changes in [({}, False), ({"allow_workloads": None}, False), ({"allow_workloads": False}, True)]:
+        fields = omitting | {"control_plane": omitting["control_plane"] | written}
+        (tmp_path / "cluster.yaml").write_text(ClusterDocument.from_dict(fields).to_yaml())
+        for document in (fields, ClusterDocument.from_dict(fields), ClusterDocument.read(tmp_path / "cluster.yaml")):
+            assert driver.preview(document).has_changes == has_changes, written
 
 
 def test_blocked_difference_is_a_change(driver, wrap):

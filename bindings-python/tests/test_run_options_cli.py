@@ -64,6 +64,16 @@ def test_option_of_a_cluster(driver, save, option):
 
 
 @pytest.mark.parametrize("is_saved", [False, True])
+def test_prune(driver, save, is_saved):
+    driver.apply(CLUSTER).result()
+    assert run("palette", "cluster", "set-tags", CLUSTER["name"], "env:lab").returncode == 0
+    operand = save(CLUSTER)
+    assert run("plan", "-f", operand, "--prune", "--out", "plan.json").returncode == 0
+    assert outcome(operand, **({"plan": "plan.json"} if is_saved else {"prune": True})) == "ok"
+    assert driver.describe(CLUSTER["name"]).tags == []
+
+
+@pytest.mark.parametrize("is_saved", [False, True])
 def test_fail_fast(bed, driver, save, is_saved):
     driver.apply(CLUSTER).result()
     operand = save(UPGRADE)

@@ -13,9 +13,13 @@ pytestmark = pytest.mark.filterwarnings("ignore:the document includes `kubeadm_o
 def assert_up_to_date(site, source):
     preview = site.driver.preview(source)
     assert preview.feasible and not preview.has_changes, preview
-    with site.record_writes() as writes:
+    # The first run writes the record of managed settings.
+    with site.record_writes() as first:
+        assert not site.driver.apply(source).result().changes
+    assert all(write["path"].endswith("/metadata") for write in first), first
+    with site.record_writes() as second:
         site.driver.apply(source).result()
-    assert writes == []
+    assert second == []
 
 
 def own_keys(site, resource):
@@ -147,7 +151,7 @@ def test_interrupted_rollout_names_its_nodes_and_resumes():
         site.driver.apply(document("cluster-small-ntp")).result()
         after = site.nodes("edge")
         assert len(after) == 4 and set(after.values()).isdisjoint(before.values())
-        assert own_keys(site, "cluster edge") == set()
+        assert own_keys(site, "cluster edge") == {"palette-maas/managed"}
 
 
 def test_interrupted_change_of_pack_overrides_needs_no_second_approval():
@@ -191,7 +195,7 @@ def test_interrupted_pool_removal_waits_for_the_recorded_machine():
 
         site.driver.apply(source).result()
         assert site.machine("node11").status_name in ("Releasing", "Ready")
-        assert own_keys(site, "cluster edge") == set()
+        assert own_keys(site, "cluster edge") == {"palette-maas/managed"}
 
 
 def test_pool_removal_with_only_a_label_is_not_verified():

@@ -16,11 +16,12 @@ use crate::template_zones::follow_document_zones;
 use crate::{Options, generate_objects};
 
 /// Annotations in which tools and controllers keep their own state.
-const STATE_ANNOTATIONS: [&str; 4] = [
+const STATE_ANNOTATIONS: [&str; 5] = [
     "kubectl.kubernetes.io/last-applied-configuration",
     "machinedeployment.clusters.x-k8s.io/revision",
     "cluster.x-k8s.io/conversion-data",
     APPROVED_ANNOTATION,
+    crate::names::IGNORED_ANNOTATION,
 ];
 
 /// The fields of a document that the nodes of all pools share. An imported document has the control plane's values.

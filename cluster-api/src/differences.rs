@@ -4,7 +4,9 @@ use lifecycle_core::{Code, Finding};
 use serde_json::Value;
 
 use crate::flux::SUBSTITUTE_ANNOTATION;
-use crate::names::{APPROVED_ANNOTATION, EARLIER_FIELDS_ANNOTATION, POOL_LABEL};
+use crate::names::{
+    APPROVED_ANNOTATION, EARLIER_FIELDS_ANNOTATION, IGNORED_ANNOTATION, POOL_LABEL,
+};
 use crate::objects::display_name;
 
 /// Fields that only link objects, or that controllers fill in.
@@ -141,6 +143,7 @@ fn is_system_metadata(path: &str, name: &str) -> bool {
                 POOL_LABEL,
                 APPROVED_ANNOTATION,
                 EARLIER_FIELDS_ANNOTATION,
+                IGNORED_ANNOTATION,
                 SUBSTITUTE_ANNOTATION,
             ]
             .contains(&name);

@@ -54,7 +54,9 @@ use serde_json::Value;
 pub use addons::addon_set_name;
 pub use field_map::name_in_document;
 pub use image::kubernetes_of_image;
-pub use names::{APPROVED_ANNOTATION, CLUSTER_LABEL, POOL_LABEL, TAGS_ANNOTATION};
+pub use names::{
+    APPROVED_ANNOTATION, CLUSTER_LABEL, IGNORED_ANNOTATION, POOL_LABEL, TAGS_ANNOTATION,
+};
 pub use read::{Described, document};
 pub use unsupported::check_endpoint_name;
 pub use yaml::{to_yaml, yaml_of};

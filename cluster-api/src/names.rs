@@ -14,6 +14,8 @@ pub const POOL_LABEL: &str = "palette-maas/pool";
 pub const TAGS_ANNOTATION: &str = "palette-maas/tags";
 /// Annotation key on a Cluster that records which node replacement was approved, while that change is in progress.
 pub const APPROVED_ANNOTATION: &str = "palette-maas/approved";
+/// The annotation in which the driver records, as digests, the values of a document that Cluster API ignores.
+pub const IGNORED_ANNOTATION: &str = "palette-maas/ignored";
 /// Annotation key on an adopted control plane. It has the earlier values of the fields that all pools share, as JSON.
 pub(crate) const EARLIER_FIELDS_ANNOTATION: &str = "palette-maas/earlier-fields";
 

@@ -138,6 +138,18 @@ impl Problem {
         self
     }
 
+    /// Adds to the hint that `ignore_blockers` passes this error.
+    pub(crate) fn waivable(self) -> Self {
+        let fix = self.to_message(&self.hint);
+        let option = sdk_transport::Suggestion::Option("ignore_blockers");
+        self.hint(sdk_transport::message![
+            fix,
+            ", or apply with ",
+            option,
+            " to start anyway"
+        ])
+    }
+
     /// Adds the line `label: value`, unless the value is empty.
     pub(crate) fn with_evidence(mut self, label: &str, value: impl Into<Message>) -> Self {
         let label = label.to_owned();

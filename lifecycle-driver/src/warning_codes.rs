@@ -7,6 +7,7 @@ pub(crate) const CONCURRENT_CHANGE: &str = "W_CONCURRENT_CHANGE";
 #[doc(hidden)]
 pub const MAAS_UNCHECKED: &str = "W_MAAS_UNCHECKED";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
+pub(crate) const NOT_MANAGED: &str = "W_NOT_MANAGED";
 pub(crate) const NOT_VERIFIED: &str = "W_NOT_VERIFIED";
 pub(crate) const RELEASE_UNVERIFIED: &str = "W_RELEASE_UNVERIFIED";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
@@ -22,6 +23,7 @@ pub const WARNING_CODES: &[&str] = &[
     CONCURRENT_CHANGE,
     MAAS_UNCHECKED,
     NODE_NOT_READY,
+    NOT_MANAGED,
     NOT_VERIFIED,
     RELEASE_UNVERIFIED,
     SINGLE_ROUTE,

@@ -272,9 +272,14 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::backups`], and pass it back with your edits.
     #[replaces]
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
-        match self.update_backup_policy(policy).await {
+        let mut policy = policy.clone();
+        if policy.include_all_disks.is_none() {
+            let existing = self.backups().await?;
+            policy.inherit_from(existing.and_then(|backups| backups.spec.config));
+        }
+        match self.update_backup_policy(&policy).await {
             Err(error) if is_palette_not_found(&error) => {
-                self.create_backup_policy(policy).await.map(drop)
+                self.create_backup_policy(&policy).await.map(drop)
             }
             updated => updated,
         }

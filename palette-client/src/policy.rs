@@ -1,9 +1,10 @@
 //! Cluster policies for scheduled backups, compliance scans and OS patching.
 
 use jiff::Timestamp;
-use sdk_transport::definition::{open_enum, options};
+use sdk_transport::definition::{Problem, open_enum, options};
+use serde_json::{Map, Value};
 
-use crate::BackupLocation;
+use crate::{BackupConfig, BackupLocation};
 
 /// Which cluster-scoped resources a backup includes. Mirrors `v1IncludeClusterResourceMode`.
 #[open_enum]
@@ -17,7 +18,7 @@ pub enum ClusterResourceMode {
 }
 
 /// The schedule, content and location of a cluster's backups. Mirrors `v1ClusterBackupConfig`.
-#[options]
+#[options(finish = default_to_all_disks)]
 pub struct BackupPolicy {
     /// The prefix for backup names.
     #[wire("backupPrefix")]
@@ -41,7 +42,7 @@ pub struct BackupPolicy {
     /// The retention period of the backups, in hours.
     #[wire("durationInHours")]
     pub keep_hours: Option<i64>,
-    /// Whether the backup includes persistent volumes.
+    /// Whether the backup includes persistent volumes. Default: the existing policy's value, or true.
     #[wire("includeAllDisks")]
     pub include_all_disks: Option<bool>,
     /// Which cluster-scoped resources the backup includes.
@@ -49,6 +50,27 @@ pub struct BackupPolicy {
     pub cluster_resources: Option<ClusterResourceMode>,
     /// The namespaces to back up. Empty means all namespaces.
     pub namespaces: Vec<String>,
+}
+
+fn default_to_all_disks(
+    _: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
+    body.entry("includeAllDisks").or_insert(true.into());
+    Ok(())
+}
+
+impl BackupPolicy {
+    /// Takes an omitted `include_all_disks` from the policy that this one replaces.
+    pub(crate) fn inherit_from(&mut self, existing: Option<BackupConfig>) {
+        // An on-demand backup leaves a configuration without a schedule, which is no policy.
+        let policy = existing.filter(|config| {
+            let schedule = config.schedule.as_ref();
+            schedule.is_some_and(|schedule| !schedule.cron.is_empty())
+        });
+        let inherited = policy.map(|policy| policy.include_all_disks);
+        self.include_all_disks = self.include_all_disks.or(inherited);
+    }
 }
 
 /// The schedules of a cluster's compliance scans, as cron expressions. Mirrors `v1ClusterComplianceScheduleConfig`.

@@ -178,9 +178,15 @@ impl Workspaces {
         #[of(Workspace)] uid: &str,
         policy: &WorkspaceBackupPolicy,
     ) -> Result<(), Error> {
-        match self.update_backup_policy(uid, policy).await {
+        let mut policy = policy.clone();
+        if policy.backup.include_all_disks.is_none() {
+            let existing = self.backups(uid).await?;
+            let existing = existing.and_then(|backups| backups.spec.config?.backup);
+            policy.backup.inherit_from(existing);
+        }
+        match self.update_backup_policy(uid, &policy).await {
             Err(error) if is_palette_not_found(&error) => {
-                self.create_backup_policy(uid, policy).await.map(drop)
+                self.create_backup_policy(uid, &policy).await.map(drop)
             }
             updated => updated,
         }

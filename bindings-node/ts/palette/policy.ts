@@ -34,7 +34,7 @@ export interface BackupPolicy {
   schedule?: string | undefined;
   /** The retention period of the backups, in hours. */
   keep_hours?: number | undefined;
-  /** Whether the backup includes persistent volumes. */
+  /** Whether the backup includes persistent volumes. Default: the existing policy's value, or true. */
   include_all_disks?: boolean | undefined;
   /** Which cluster-scoped resources the backup includes. */
   cluster_resources?: ClusterResourceMode | undefined;

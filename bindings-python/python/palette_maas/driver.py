@@ -346,6 +346,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
+        prune: bool = False,
         ignore_windows: bool = False,
         plan: SetPlan = ANY,
         max_lost: int | str = ANY,
@@ -364,6 +365,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
+        prune: bool = False,
         plan: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -384,6 +386,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
+        prune: bool = False,
         plan: Agreed = ANY,
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
@@ -400,6 +403,7 @@ class _Driver(Patchable):
         approve_repave: bool = False,
         wait_for_approval: bool = False,
         ignore_blockers: bool = False,
+        prune: bool = False,
         ignore_windows: bool = False,
         plan: Agreed | SetPlan = ANY,
         max_lost: int | str = ANY,
@@ -427,12 +431,13 @@ class _Driver(Patchable):
         Args:
             document: The desired state. For a gateway, the result is an `InstalledGateway`; for a profile, it is an
                 `AppliedProfile`.
-            approve_repave: Approve replacing nodes. Without it, a call that would replace nodes raises `RefusedError`
-                with the code `APPROVAL_NEEDED` before it changes anything; `details["replaces"]` lists the nodes.
-                Resuming an approved call needs no second approval.
+            approve_repave: Approve replacing nodes, and removing a pool that has nodes. Without it, such a call raises
+                `RefusedError` with the code `APPROVAL_NEEDED` before it changes anything; `details["replaces"]` lists
+                the nodes. Resuming an approved call needs no second approval.
             wait_for_approval: Wait for a user to approve the repave in Palette. Palette asks for approval only when a
                 cluster profile changes.
             ignore_blockers: Start even if the plan has a blocker, such as too few machines. Palette then waits for them.
+            prune: Also remove the settings and worker pools that no document has set. A saved plan remembers this.
             ignore_windows: Ignore the `maintenance_windows` of the machine pools in a set.
             plan: A preview or its `agreement`, which can come from a saved plan. It approves the node replacements
                 that it lists. If the call needs to do more, it raises `RefusedError` with the code `PLAN_CHANGED`.
@@ -461,13 +466,13 @@ class _Driver(Patchable):
         bootstrap = {"bootstrap_kubeconfig": None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)}
         if isinstance(document, DocumentSet):
             asked = _set_argument(
-                document, plan=plan, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
+                document, plan=plan, max_lost=max_lost, prune=prune, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
             )
             return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
 
         arguments = [_written(document), options, path]
         result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
-        return self._begin("apply", arguments, result, _limits(timeout, plan, max_lost) | bootstrap | {"fail_fast": bool(fail_fast)})
+        return self._begin("apply", arguments, result, _limits(timeout, plan, max_lost) | bootstrap | {"fail_fast": bool(fail_fast), "prune": prune})
 
     @checked
     def delete_profile(
@@ -774,28 +779,28 @@ class Driver(_Driver):
         return given(Preflight, self._native.ask("check", _written(document), timeout))
 
     @overload
-    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
-    def preview(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview: ...
+    def preview(self, document: Document | Gateway, *, prune: bool = False, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     def preview(
-        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
         replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
 
-        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
+        `prune`, `concurrency` and `fail_fast` are options of `apply()`. The last two affect the total time of a set.
         """
         if isinstance(document, DocumentSet):
-            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            asked = _set_argument(document, prune=prune, concurrency=concurrency, fail_fast=fail_fast)
             return given(SetPreview, self._native.ask("preview", asked, timeout))
-        preview = self._native.ask("preview", _written(document), timeout)
+        preview = self._native.ask("preview_with_prune" if prune else "preview", _written(document), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
@@ -1005,28 +1010,28 @@ class AsyncDriver(_Driver):
         return given(Preflight, await self._native.ask("check", _written(document), timeout))
 
     @overload
-    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     async def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
-    async def preview(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview: ...
+    async def preview(self, document: Document | Gateway, *, prune: bool = False, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     async def preview(
-        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
         replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
 
-        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
+        `prune`, `concurrency` and `fail_fast` are options of `apply()`. The last two affect the total time of a set.
         """
         if isinstance(document, DocumentSet):
-            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            asked = _set_argument(document, prune=prune, concurrency=concurrency, fail_fast=fail_fast)
             return given(SetPreview, await self._native.ask("preview", asked, timeout))
-        preview = await self._native.ask("preview", _written(document), timeout)
+        preview = await self._native.ask("preview_with_prune" if prune else "preview", _written(document), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload

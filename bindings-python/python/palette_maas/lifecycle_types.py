@@ -333,7 +333,9 @@ class AddonProfile(Data):
     `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
     """
     version: str | None = None
-    """Version of the add-on profile. Default: the highest published version that is not a pre-release."""
+    """Version of the add-on profile, or `latest` for the highest published version that is not a pre-release. Default:
+    the attached version, or `latest` if none is attached and in a run that applies the profile's document too.
+    """
 
 
 class Admission(Data):
@@ -474,7 +476,7 @@ class BackupPolicy(Data):
     """Settings for scheduled backups of the cluster's Kubernetes objects and volumes."""
 
     include_all_disks: bool = False
-    """Include persistent volumes in the backups. Default: `false`."""
+    """Include persistent volumes in the backups. Default: `true` for a new policy. An existing policy keeps its value."""
     include_cluster_resources: IncludeClusterResources = 'auto'
     """Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup
     includes only the cluster-scoped resources that are related to the backed-up objects. Default: `auto`.
@@ -637,13 +639,11 @@ class ClusterDocument(Data):
     """
 
     addon_profiles: list[AddonProfile] = default([])
-    """Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
-    document attached it. Other profiles of the cluster are not changed. Default: none.
-    """
+    """Palette add-on profiles to attach, upgrade and configure. Default: none."""
     addons: list[str] = default([])
     """Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
-    manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-    field is ignored, so use `addon_profiles` instead. Default: none.
+    manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, use
+    `addon_profiles` instead. Default: none.
     """
     cloud_account: CloudAccount | None = None
     """Palette cloud account that gives access to MAAS. This field is required when `managed_by` is `palette`."""
@@ -679,31 +679,23 @@ class ClusterDocument(Data):
     name: str
     """Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33."""
     namespaces: list[NamespaceDocument] | None = None
-    """Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
-    this field, Palette keeps its namespaces and quotas.
-    """
+    """Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace."""
     network: NetworkDocument = default({})
     """IP address ranges for machines, pods and services."""
     ntp_servers: list[str] = default([])
     """NTP servers for the nodes. Default: the servers configured in the image."""
     pause_agent_upgrades: bool | None = None
-    """Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
-    Palette keeps its setting.
-    """
+    """Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`."""
     role_bindings: list[RoleBindingDocument] | None = None
-    """Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
-    it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
-    """
+    """Role bindings that Palette creates in the cluster. Default: none."""
     schema_version: int = 1
     """Version of the document format, which must be 1. Default: 1."""
     ssh_keys: list[str] = default([])
-    """Public SSH keys that are authorized to log in to the nodes. Default: none."""
+    """Public SSH keys that are authorized to log in to the nodes, each as a line of `authorized_keys`. Default: none."""
     tags: list[str] = default([])
     """Palette tags for the cluster, each either `key:value` or a single word. Default: none."""
     time_zone: str | None = None
-    """IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
-    field, Palette keeps its value.
-    """
+    """IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`."""
     update_order: list[str] = default([])
     """Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
     pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
@@ -816,9 +808,11 @@ class ClusterPreview(Data):
     name: str
     """The cluster's name."""
     needs_approval: bool
-    """Whether `apply` needs approval because it replaces nodes. See
+    """Whether `apply` needs approval because it replaces nodes, or removes a pool that has some. See
     `approve_repave`.
     """
+    not_managed: list[str] = default([])
+    """The settings and pools that the cluster has, and that no document has set. `apply` keeps them."""
     plan: Plan
     """The steps and risks of the change. Empty if the change is infeasible as a whole."""
     project: str | None = None
@@ -875,8 +869,9 @@ class ClusterProfile(Data):
     variables: dict[str, str] = default({})
     """Values for the profile's variables, keyed by variable name. Default: none."""
     version: str | None = None
-    """Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-    highest published version that is not a pre-release.
+    """Version of the cluster profile, or `latest` for the highest published version that is not a pre-release. It needs
+    `name`. Default: the attached version, or `latest` for a new cluster and in a run that applies the profile's
+    document too.
     """
 
 
@@ -958,11 +953,9 @@ class ControlPlaneDocument(Data):
     allow_workloads: bool = False
     """Allow workloads to be scheduled on the control-plane nodes. Default: `false`."""
     annotations: dict[str, str] | None = None
-    """Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-    you omit this field, Palette keeps its annotations.
-    """
+    """Kubernetes annotations that Palette sets on the pool's nodes. Default: none."""
     drain_deadline_s: int = 900
-    """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
+    """Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900."""
     erase: Erase = 'none'
     """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
     `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
@@ -970,8 +963,7 @@ class ControlPlaneDocument(Data):
     """
     health_check_override: str | None = None
     """YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-    you omit this field, Palette keeps its value.
+    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
     """
     in_memory: bool = False
     """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
@@ -993,7 +985,7 @@ class ControlPlaneDocument(Data):
     """
     on_drain_deadline: OnDrainDeadline = 'wait'
     """Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-    node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+    node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
     """
     on_no_spare: OnNoSpare = 'wait'
     """Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
@@ -2220,9 +2212,9 @@ class MachineRequirements(Data):
     resource_pool: str
     """MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool."""
     spread_by: str | None = None
-    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
-    `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
-    Cluster API ignore this field.
+    """Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With `managed_by:
+    engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and Cluster API do
+    not support this field.
     """
     tags: list[str] = default([])
     """MAAS tags that a machine must have. A machine needs all of the listed tags, but Palette versions before 4.9.14
@@ -2307,7 +2299,7 @@ class Memory(Data):
 
 
 class NamespaceDocument(Data):
-    """A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette."""
+    """A Kubernetes namespace that Palette creates, with its resource quota."""
 
     cpu_cores: Any | None = None
     """Maximum number of CPU cores, such as `4` or `0.5`. A value of 0 removes the limit."""
@@ -3785,6 +3777,10 @@ class SavedPlan(Data):
     """The name of the cluster, gateway or machine pools."""
     place: Endpoints
     """The endpoints that the plan is valid for."""
+    prune: bool | None = None
+    """Whether the plan for the document of a Palette cluster or gateway removes the settings that no document has set.
+    Such a plan without this field removes them too.
+    """
     purpose: Purpose
     """The operation that the plan is for."""
     settings: dict[str, str] | None = None
@@ -4176,11 +4172,9 @@ class WorkerPoolDocument(Data):
     """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
     annotations: dict[str, str] | None = None
-    """Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-    you omit this field, Palette keeps its annotations.
-    """
+    """Kubernetes annotations that Palette sets on the pool's nodes. Default: none."""
     drain_deadline_s: int = 900
-    """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
+    """Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900."""
     erase: Erase = 'none'
     """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
     `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
@@ -4188,8 +4182,7 @@ class WorkerPoolDocument(Data):
     """
     health_check_override: str | None = None
     """YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-    you omit this field, Palette keeps its value.
+    `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
     """
     in_memory: bool = False
     """Deploy the nodes to memory (ephemeral deployment) without writing to the disks. In-memory nodes require Cluster
@@ -4199,7 +4192,6 @@ class WorkerPoolDocument(Data):
     kubeadm_override: str | None = None
     """YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
     and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
-    If you omit this field, Palette keeps its value.
     """
     labels: dict[str, str] = default({})
     """Kubernetes labels to set on the pool's nodes. Default: none."""
@@ -4215,8 +4207,8 @@ class WorkerPoolDocument(Data):
     """
     max_unhealthy: Pct = '40%'
     """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
-    In a pool of one or two, `40%` allows one node. Default: `40%`.
+    API, a value of 0 disables the replacement of unhealthy nodes. Palette does not support this
+    field. In a pool of one or two, `40%` allows one node. Default: `40%`.
     """
     min_size: int | None = None
     """Minimum number of nodes for autoscaling. If you set this field, also set `max_size`."""
@@ -4228,7 +4220,7 @@ class WorkerPoolDocument(Data):
     """Minimum time between two node replacements, in seconds. Default: 0."""
     on_drain_deadline: OnDrainDeadline = 'wait'
     """Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-    node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+    node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
     """
     on_no_spare: OnNoSpare = 'wait'
     """Action to take if an Expand First rolling update finds no free machine for the new node: `wait`,
@@ -4306,7 +4298,7 @@ CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
-Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'W_NO_ZONES', 'W_NO_PROGRESS', 'W_NOT_REPORTED', 'W_BINDING_KEPT', 'W_NAMESPACE_KEPT', 'E_NOT_MENTIONED', 'W_SAME_REVISION']
+Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'E_UNSENT_CONSTRAINT', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'E_EMPTY_VALUE', 'W_NO_ZONES', 'W_NO_PROGRESS', 'W_NOT_REPORTED', 'W_NAMESPACE_KEPT', 'E_NOT_MENTIONED', 'W_SAME_REVISION']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind', 'OutsideWindow']
 """Types of status conditions for clusters and gateways."""

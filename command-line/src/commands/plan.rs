@@ -48,6 +48,9 @@ pub(crate) struct PlanArguments {
     /// Plan without the document's `maintenance_windows`
     #[arg(long, conflicts_with = "from")]
     pub(crate) ignore_windows: bool,
+    /// Plan to remove the settings and worker pools that no document has set, too
+    #[arg(long, conflicts_with = "from")]
+    pub(crate) prune: bool,
     /// Compare with the documents in PATH instead of with the servers; needs no credentials
     #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "backend", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
     from: Option<PathBuf>,
@@ -85,6 +88,7 @@ impl PlanArguments {
             max_lost: None,
             schedule: ScheduleArgs::default(),
             ignore_windows: false,
+            prune: false,
             bootstrap: BootstrapArgs::default(),
             backend,
         }
@@ -155,6 +159,7 @@ pub(crate) async fn run(
         driver
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
+            .prune(arguments.prune)
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig())
     };
     let members = invocation

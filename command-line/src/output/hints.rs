@@ -466,6 +466,7 @@ mod tests {
             ("apply", "approve_repave"),
             ("apply", "ignore_blockers"),
             ("apply", "max_lost"),
+            ("apply", "prune"),
             ("apply", "ignore_windows"),
             ("service", "ignore_windows"),
             ("repair", "ignore_windows"),

@@ -224,7 +224,8 @@ async fn only_the_named_cluster_is_changed_and_then_restored() {
     let changes = tenant.write_requests().into_iter();
     let (records, changes): (Vec<_>, Vec<_>) = changes.partition(|it| it.ends_with("/metadata"));
     assert!(changes.iter().all(|it| *it == pool), "{changes:?}");
-    assert_eq!(records.len(), 8, "{records:?}");
+    // Four more writes keep the record of the managed settings.
+    assert_eq!(records.len(), 8 + 4, "{records:?}");
     tenant.testbed.stop().await;
 }
 

@@ -19,6 +19,8 @@ struct ReadAttributes {
     new: Option<Expr>,
     /// The name in documents, if it differs from the Rust name.
     rename: Option<String>,
+    /// Whether documents lack the field. It then has no setter either.
+    is_skipped: bool,
 }
 
 impl ReadAttributes {
@@ -43,6 +45,9 @@ impl ReadAttributes {
                 } else if meta.path.is_ident("default") {
                     let path = has_value.then(|| meta.value()?.parse::<LitStr>()?.parse());
                     marks.default = Some(path.transpose()?);
+                } else if meta.path.is_ident("skip") {
+                    marks.is_skipped = true;
+                    marks.new = Some(syn::parse_quote! { Default::default() });
                 } else if meta.path.is_ident("rename") {
                     marks.rename = Some(meta.value()?.parse::<LitStr>()?.value());
                 } else if has_value {
@@ -92,6 +97,10 @@ fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<To
     for field in fields {
         let marks = ReadAttributes::from_attributes(&field.attrs)?;
         let ident = field.ident.as_ref();
+        if marks.is_skipped {
+            initializers.push(quote! { #ident: Default::default() });
+            continue;
+        }
         let kind = &field.ty;
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");

@@ -141,6 +141,14 @@ impl<'a> Values<'a> {
             .collect()
     }
 
+    /// Returns whether `target` lacks more than half of the scalars and lists.
+    #[must_use]
+    pub fn is_mostly_missing_from(&self, target: &Values<'_>) -> bool {
+        let leaves = change::diff_leaves(&Map::new(), &self.root);
+        let is_missing = |leaf: &&Change| leaf.path.find_value(&target.root).is_none();
+        leaves.iter().filter(is_missing).count() * 2 > leaves.len()
+    }
+
     /// Returns the paths that changed from `old` to `new`, and at which these values are still those of `old`.
     #[must_use]
     pub fn outdated_paths(&self, old: &Values<'_>, new: &Values<'_>) -> Vec<Path> {

@@ -691,6 +691,13 @@ impl PoolSpec {
         }
     }
 
+    /// Raises `max_parallel` to what a custom strategy needs. Palette stores only the strategy.
+    #[doc(hidden)]
+    pub fn fit_max_parallel_to_strategy(&mut self) {
+        let (surge, unavailable) = self.surge_and_unavailable();
+        self.max_parallel = self.max_parallel.max(surge).max(unavailable);
+    }
+
     /// Returns whether machines that are being released count toward the pool's machine limit, applying the default of
     /// `hold_returning`.
     #[must_use]

@@ -6,7 +6,7 @@ use super::role_binding::check_role_bindings;
 use super::tree::{Node, Value};
 use super::{
     AddonProfile, ClusterProfile, ControlPlaneDocument, Features, NamespaceDocument,
-    NetworkDocument, RoleBindingDocument, WorkerPoolDocument, document_path,
+    NetworkDocument, RoleBindingDocument, WorkerPoolDocument, WrittenDefaults, document_path,
 };
 use crate::prelude::*;
 use crate::validate::check_annotation_keys;
@@ -53,8 +53,7 @@ pub struct ClusterDocument {
     /// Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
     /// `palette`.
     pub cluster_profile: Option<ClusterProfile>,
-    /// Palette add-on profiles to attach, upgrade and configure. Removing an entry detaches its profile only if a
-    /// document attached it. Other profiles of the cluster are not changed. Default: none.
+    /// Palette add-on profiles to attach, upgrade and configure. Default: none.
     #[or_default]
     #[read(with = super::profiles::read_addon_profiles)]
     pub addon_profiles: Vec<AddonProfile>,
@@ -68,7 +67,7 @@ pub struct ClusterDocument {
     /// Kubernetes version of the nodes, such as `1.33.4`. Cluster API requires this field. With Palette, set this field
     /// to the cluster profile's Kubernetes version, so that palette-maas can check an upgrade before it starts.
     pub kubernetes_version: Option<Version>,
-    /// Public SSH keys that are authorized to log in to the nodes. Default: none.
+    /// Public SSH keys that are authorized to log in to the nodes, each as a line of `authorized_keys`. Default: none.
     #[or_default]
     #[read(with = read_ssh_keys)]
     pub ssh_keys: Vec<String>,
@@ -99,25 +98,24 @@ pub struct ClusterDocument {
     /// (rounded down). Default: no limit.
     pub max_lost: Option<Pct>,
     /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
-    /// manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, this
-    /// field is ignored, so use `addon_profiles` instead. Default: none.
+    /// manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, use
+    /// `addon_profiles` instead. Default: none.
     #[or_default]
     pub addons: Vec<String>,
     /// Palette management features: OS patching, scans and backups. All of the features are disabled by default.
     #[or_default]
     pub features: Features,
-    /// IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
-    /// field, Palette keeps its value.
+    /// IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`.
     pub time_zone: Option<String>,
-    /// Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
-    /// this field, Palette keeps its namespaces and quotas.
+    /// Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace.
     pub namespaces: Option<Vec<NamespaceDocument>>,
-    /// Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
-    /// it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
+    /// Role bindings that Palette creates in the cluster. Default: none.
     pub role_bindings: Option<Vec<RoleBindingDocument>>,
-    /// Keep Palette's agent in the cluster at its version when Palette itself is upgraded. If you omit this field,
-    /// Palette keeps its setting.
+    /// Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`.
     pub pause_agent_upgrades: Option<bool>,
+    /// The fields that the document sets to their default value. It is no part of the format.
+    #[serde(skip)]
+    pub written_defaults: WrittenDefaults,
 }
 
 /// Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the
@@ -173,7 +171,9 @@ impl ClusterDocument {
     /// Returns every unknown field, missing field, wrong type and malformed value, in source order. Call
     /// [`ClusterDocument::check`] afterwards to validate the configuration itself.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_document_root(root)
+        let mut document: Self = read_document_root(root)?;
+        document.written_defaults = WrittenDefaults::of(root, &document);
+        Ok(document)
     }
 
     /// Validates the document without contacting MAAS or Palette, and returns errors followed by warnings.
@@ -379,9 +379,11 @@ pub(super) fn read_schema_version(node: &Node, path: &str, reader: &mut Reader) 
 pub(super) fn read_ssh_keys(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {
     read_list(node, path, reader, |node, path, reader| {
         let text = String::read(node, path, reader)?;
+        // Options such as `cert-authority` may precede the key's type, as in `authorized_keys`.
         let known = ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-"];
-        let is_known = known.iter().any(|prefix| text.starts_with(prefix));
-        if is_known && text.split_whitespace().count() >= 2 {
+        let is_type = |word: &&str| known.iter().any(|prefix| word.starts_with(prefix));
+        let mut from_type = text.split_whitespace().skip_while(|word| !is_type(word));
+        if from_type.nth(1).is_some() && !text.contains("PRIVATE KEY") {
             return Some(text);
         }
         // The message omits the value, which may be a private key.

@@ -68,7 +68,7 @@ pub struct BackupPolicy {
     /// Namespaces to back up. Default: all namespaces.
     #[or_default]
     pub namespaces: Vec<String>,
-    /// Include persistent volumes in the backups. Default: `false`.
+    /// Include persistent volumes in the backups. Default: `true` for a new policy. An existing policy keeps its value.
     #[or_default]
     pub include_all_disks: bool,
     /// Whether to back up cluster-scoped Kubernetes resources: `always`, `never` or `auto`. With `auto`, a backup

@@ -208,8 +208,9 @@ const IDENTIFIES_CLUSTER: EditEffect =
     EditEffect::NoEffect("another value refers to another cluster");
 const PROVIDER_IGNORES: EditEffect =
     EditEffect::NoEffect("the MAAS provider has no such setting for bare-metal machines");
-const READ_AT_CREATION: EditEffect =
-    EditEffect::NoEffect("kubeadm reads it only when it creates the cluster");
+const READ_AT_CREATION: EditEffect = EditEffect::Refused(
+    "revert the field, or create a new cluster: kubeadm reads it only at creation",
+);
 const ZONES_OF_NEW_NODES: EditEffect =
     EditEffect::FutureNodes("Cluster API moves no control-plane node to another zone");
 const DOMAIN_IS_FIXED: EditEffect =

@@ -10,7 +10,7 @@ use super::reader::{Fields, Located, New, Read};
 use super::tree::Node;
 use super::{
     ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, OsPatching, PaletteAccess,
-    Proxy, SecretSource, access,
+    Proxy, SecretSource, WrittenDefaults, access,
 };
 use crate::prelude::*;
 use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
@@ -77,6 +77,9 @@ pub struct GatewayDocument {
     /// `refuse`. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
+    /// The fields that the document sets to their default value. It is no part of the format.
+    #[serde(skip)]
+    pub written_defaults: WrittenDefaults,
 }
 
 /// # Examples
@@ -95,7 +98,9 @@ impl GatewayDocument {
     /// # Errors
     /// Returns every unknown field, missing field, wrong type and malformed value, in source order.
     pub fn read(root: &Node) -> Result<Self, Vec<Located<Finding>>> {
-        read_document_root(root)
+        let mut document: Self = read_document_root(root)?;
+        document.written_defaults = WrittenDefaults::of(root, &document);
+        Ok(document)
     }
 
     /// Validates the document without contacting MAAS or Palette, and returns its errors and warnings. The path of each

@@ -32,6 +32,8 @@ mod cluster;
 mod features;
 mod fields;
 mod gateway;
+#[doc(hidden)]
+pub mod ignored_fields;
 mod machine_pools;
 mod maintenance_window;
 mod namespace;
@@ -53,6 +55,7 @@ mod secret;
 mod template;
 mod terraform_fields;
 pub mod tree;
+mod written_defaults;
 
 pub use crate::model::{Erase, OnDrainDeadline, OnNoSpare, Strategy, Taint};
 pub use access::{ImageRegistry, MaasAccess, PaletteAccess, Proxy};
@@ -81,7 +84,9 @@ pub use pool::{
 pub use profile_document::{
     PackManifest, ProfileDocument, ProfilePack, ProfileType, VariableDefinition,
 };
-pub use profiles::{AddonProfile, ClusterProfile, ProfileScope, SecretVariable, VariableValue};
+pub use profiles::{
+    AddonProfile, ClusterProfile, LATEST_VERSION, ProfileScope, SecretVariable, VariableValue,
+};
 pub use reader::Located;
 pub(crate) use reader::closest_known_name;
 pub use rebuilds::{Rebuild, rebuilds};
@@ -90,6 +95,7 @@ pub use role_binding::{BindingSubject, BindingSubjectKind, BoundRoleKind, RoleBi
 pub use schedule::Schedule;
 pub use secret::SecretSource;
 pub use template::revision as fingerprint;
+pub use written_defaults::WrittenDefaults;
 
 /// Accepts `master` as an input alias for `control_plane`.
 fn canonical_name<'a>(path: &str, name: &'a str) -> &'a str {

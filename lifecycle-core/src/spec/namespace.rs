@@ -9,7 +9,7 @@ use super::tree::{Node, Value};
 use crate::prelude::*;
 use crate::{Code, Finding, is_id};
 
-/// A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette.
+/// A Kubernetes namespace that Palette creates, with its resource quota.
 #[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct NamespaceDocument {

@@ -18,9 +18,9 @@ pub struct MachineRequirements {
     /// MAAS availability zones to spread the nodes across. Default: any zone.
     #[or_default]
     pub availability_zones: Vec<String>,
-    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With
-    /// `managed_by: engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and
-    /// Cluster API ignore this field.
+    /// Prefix of the MAAS tags that identify a failure domain within a zone, such as `rack-`. With `managed_by:
+    /// engine`, nodes are spread across the tagged failure domains as well as across zones. Palette and Cluster API do
+    /// not support this field.
     pub spread_by: Option<String>,
     /// Minimum number of CPU cores that a machine must have.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
@@ -167,11 +167,11 @@ pub struct ControlPlaneDocument {
     /// machine. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
-    /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
+    /// Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900.
     #[serde(default = "default_drain_deadline_s")]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-    /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+    /// node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
     /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
@@ -182,8 +182,7 @@ pub struct ControlPlaneDocument {
     /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
-    /// Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-    /// you omit this field, Palette keeps its annotations.
+    /// Kubernetes annotations that Palette sets on the pool's nodes. Default: none.
     pub annotations: Option<BTreeMap<String, String>>,
     /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
@@ -206,8 +205,7 @@ pub struct ControlPlaneDocument {
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub max_unhealthy: Pct,
     /// YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-    /// you omit this field, Palette keeps its value.
+    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
     #[read(with = read_override)]
     pub health_check_override: Option<String>,
 }
@@ -270,15 +268,15 @@ pub struct WorkerPoolDocument {
     #[or_default]
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    /// API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
-    /// In a pool of one or two, `40%` allows one node. Default: `40%`.
+    /// API, a value of 0 disables the replacement of unhealthy nodes. Palette does not support this
+    /// field. In a pool of one or two, `40%` allows one node. Default: `40%`.
     #[serde(default = "default_max_unhealthy")]
     pub max_unhealthy: Pct,
-    /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.
+    /// Time allowed for draining a node, in seconds. Palette does not support this field. Default: 900.
     #[serde(default = "default_drain_deadline_s")]
     pub drain_deadline_s: u32,
     /// Action to take if draining a node takes longer than `drain_deadline_s`: `wait` for the drain, or `force` the
-    /// node's removal despite PodDisruptionBudgets. Palette ignores this field. Default: `wait`.
+    /// node's removal despite PodDisruptionBudgets. Palette does not support this field. Default: `wait`.
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
     /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
@@ -289,20 +287,17 @@ pub struct WorkerPoolDocument {
     /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
-    /// Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
-    /// you omit this field, Palette keeps its annotations.
+    /// Kubernetes annotations that Palette sets on the pool's nodes. Default: none.
     pub annotations: Option<BTreeMap<String, String>>,
     /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,
     /// YAML text with the `MachineHealthCheck` settings that Palette uses for this pool, such as `maxUnhealthy` and
-    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override. If
-    /// you omit this field, Palette keeps its value.
+    /// `nodeStartupTimeout`. Changing the settings replaces the pool's nodes. An empty string removes the override.
     #[read(with = read_override)]
     pub health_check_override: Option<String>,
     /// YAML text that overrides the kubeadm settings of the Kubernetes pack for this pool, such as `kubeletExtraArgs`
     /// and `preKubeadmCommands`. Changing the settings replaces the pool's nodes. An empty string removes the override.
-    /// If you omit this field, Palette keeps its value.
     #[read(with = read_override)]
     #[sensitive]
     pub kubeadm_override: Option<String>,

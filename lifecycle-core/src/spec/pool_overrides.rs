@@ -9,6 +9,9 @@ use crate::prelude::*;
 pub(super) const HEALTH_CHECK_OVERRIDE: &str = "/health_check_override";
 pub(super) const KUBEADM_OVERRIDE: &str = "/kubeadm_override";
 
+/// Palette's mask. `describe` writes it for an override with a credential, and `apply` then keeps the stored text.
+const KEPT_OVERRIDE: &str = "********";
+
 /// Returns a form that is equal for texts with the same meaning. It is empty if the text removes the override.
 pub(super) fn normalize_override(text: &str) -> String {
     if text.trim().is_empty() {
@@ -26,7 +29,7 @@ pub(super) fn read_override(node: &Node, path: &str, reader: &mut Reader) -> Opt
     }
 
     let text = String::read(node, path, reader)?;
-    if text.trim().is_empty() || is_yaml_mapping(&text) {
+    if text.trim().is_empty() || text == KEPT_OVERRIDE || is_yaml_mapping(&text) {
         return Some(text);
     }
     let hint =

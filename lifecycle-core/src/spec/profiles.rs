@@ -8,6 +8,9 @@ use super::tree::{Node, Value};
 use crate::Code;
 use crate::prelude::*;
 
+/// The `version` of a profile that follows the highest published version.
+pub const LATEST_VERSION: &str = "latest";
+
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
 // The JSON form is part of stored revisions and saved plans.
 #[data(exhaustive, Default, Eq, New)]
@@ -17,8 +20,9 @@ pub struct ClusterProfile {
     pub name: Option<String>,
     /// UID of the cluster profile. Identify the profile by either `name` or `uid`.
     pub uid: Option<String>,
-    /// Version of the cluster profile. You can set a version only if you identify the profile by `name`. Default: the
-    /// highest published version that is not a pre-release.
+    /// Version of the cluster profile, or `latest` for the highest published version that is not a pre-release. It needs
+    /// `name`. Default: the attached version, or `latest` for a new cluster and in a run that applies the profile's
+    /// document too.
     pub version: Option<String>,
     /// Scope in which to find the cluster profile by `name`. Default: the scope of the attached profile with this name,
     /// or else the first of `project`, `tenant` and `system` that has the profile.
@@ -43,7 +47,8 @@ pub struct ClusterProfile {
 pub struct AddonProfile {
     /// Name of the add-on profile.
     pub name: String,
-    /// Version of the add-on profile. Default: the highest published version that is not a pre-release.
+    /// Version of the add-on profile, or `latest` for the highest published version that is not a pre-release. Default:
+    /// the attached version, or `latest` if none is attached and in a run that applies the profile's document too.
     pub version: Option<String>,
     /// Scope in which to find the add-on profile. Default: the scope of the attached profile with this name, or else
     /// the first of `project`, `tenant` and `system` that has the profile.

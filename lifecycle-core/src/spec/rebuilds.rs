@@ -8,7 +8,7 @@ use super::normalize::{
 };
 use super::pool_overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, normalize_override};
 use super::tree::push_pointer_token;
-use super::{ClusterDocument, VIRTUAL_DISK_GB};
+use super::{ClusterDocument, LATEST_VERSION, VIRTUAL_DISK_GB};
 use crate::prelude::*;
 use crate::{Id, ManagedBy};
 
@@ -167,8 +167,6 @@ fn changes_that_replace_nodes(
         match field {
             // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
             "/skip_update" => {}
-            // Palette keeps an override that the document omits.
-            HEALTH_CHECK_OVERRIDE | KUBEADM_OVERRIDE if wanted.is_null() => {}
             "/machines/availability_zones" if by == ManagedBy::Engine => {
                 if removes_allowed_zones(&now, &wanted) {
                     found.push(field.to_owned());
@@ -202,6 +200,7 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
         ("/ntp_servers" | "/machines/tags", Value::Array(items)) if !by_text => {
             sorted_unique_array(items)
         }
+        ("/cluster_profile/version", version) if version == LATEST_VERSION => Value::Null,
         ("/machines/availability_zones", Value::Array(zones)) => sorted_unique_array(zones),
         ("/cluster_profile/packs", Value::Array(packs)) => {
             let values_of = match (by, is_control_plane) {

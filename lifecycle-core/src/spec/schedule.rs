@@ -34,6 +34,13 @@ const CRON_FIELD_BOUNDS: [(u32, u32, &[&str]); 5] = [
 ];
 
 impl Schedule {
+    /// Wraps a schedule that a server has accepted, whatever its syntax.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn from_server(text: String) -> Self {
+        Self(text)
+    }
+
     /// Returns the cron expression as a string.
     #[must_use]
     pub fn as_str(&self) -> &str {

@@ -108,6 +108,9 @@ impl Template {
 /// Normalizes a cluster profile: pack values are made canonical, and packs are sorted by name.
 fn normalize_profile(profile: &ClusterProfile) -> ClusterProfile {
     let mut profile = profile.clone();
+    profile
+        .version
+        .take_if(|version| version == super::LATEST_VERSION);
     for pack in &mut profile.packs {
         pack.values = Some(pack_values_for_revision(
             pack.values.as_deref().unwrap_or_default(),

@@ -149,9 +149,25 @@ impl Node {
     }
 }
 
+/// Writes the entries of a mapping in their order.
+impl serde::Serialize for Node {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.value {
+            Value::List(items) => serializer.collect_seq(items),
+            Value::Map(entries) => {
+                serializer.collect_map(entries.iter().map(|entry| (&entry.key, &entry.value)))
+            }
+            _ => self.to_json().serialize(serializer),
+        }
+    }
+}
+
 /// Index of the source positions in a document, keyed by JSON pointer (such as `/control_plane/size`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Positions(BTreeMap<String, Position>);
+pub struct Positions {
+    of_values: BTreeMap<String, Position>,
+    of_empty_keys: BTreeMap<String, Position>,
+}
 
 impl Positions {
     /// Indexes every value in the tree. A scalar is located at its value, and a list or mapping at its key.
@@ -164,7 +180,7 @@ impl Positions {
 
     fn collect_positions(&mut self, node: &Node, position: Option<Position>, path: &mut String) {
         if let Some(position) = position {
-            self.0.insert(path.clone(), position);
+            self.of_values.insert(path.clone(), position);
         }
 
         let length = path.len();
@@ -179,6 +195,10 @@ impl Positions {
             Value::Map(entries) => {
                 for entry in entries {
                     push_pointer_token(path, super::canonical_name(path, &entry.key));
+                    if let (Value::Null, Some(position)) = (&entry.value.value, entry.key_position)
+                    {
+                        self.of_empty_keys.insert(path.clone(), position);
+                    }
                     let position = if entry.value.value.is_container() {
                         entry.key_position
                     } else {
@@ -192,13 +212,27 @@ impl Positions {
         }
     }
 
+    /// Returns the pointer and the position of each key that the text writes without a value.
+    #[doc(hidden)]
+    pub fn empty_keys(&self) -> impl Iterator<Item = (&str, Position)> {
+        let keys = self.of_empty_keys.iter();
+        keys.map(|(pointer, position)| (&**pointer, *position))
+    }
+
+    /// Forgets the empty keys that `values` have too. There, null is a program's way to omit a field.
+    #[doc(hidden)]
+    pub fn forget_empty_keys_of(&mut self, values: &serde_json::Value) {
+        self.of_empty_keys
+            .retain(|pointer, _| values.pointer(pointer).is_none());
+    }
+
     /// Returns the position of the value at `pointer`. If the document omits that value, returns the position of its
     /// nearest parent.
     #[must_use]
     pub fn locate(&self, pointer: &str) -> Option<Position> {
         let mut pointer = pointer;
         loop {
-            if let Some(position) = self.0.get(pointer) {
+            if let Some(position) = self.of_values.get(pointer) {
                 return Some(*position);
             }
             pointer = &pointer[..pointer.rfind('/')?];

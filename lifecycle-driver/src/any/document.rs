@@ -75,7 +75,8 @@ macro_rules! kinds {
             /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every invalid field.
             pub fn of_values(kind: DocumentKind, values: &Value, text: Option<&str>, file: &str) -> Result<Self, Error> {
                 let tree = text.map(read_tree).transpose()?;
-                let positions = tree.as_ref().map(Positions::of).unwrap_or_default();
+                let mut positions = tree.as_ref().map(Positions::of).unwrap_or_default();
+                positions.forget_empty_keys_of(values);
                 let described = match kind {
                     $(DocumentKind::$kind => $of_values(values, &positions).map(|it| Described::$kind(Box::new(it))),)*
                 }.map_err(|error| error.in_file(file))?;

@@ -11,10 +11,9 @@ use serde_json::{Value, json};
 use super::document::{AnyDocument, Described};
 use crate::Problem;
 use crate::document::secrets::printable_location;
-use crate::palette::ProfileEntry;
+use crate::palette::kept_namespace_warning;
 use crate::plan::diff::{FieldDiff, diff_fields};
 use crate::plan::digest::normalize_line_ends;
-use crate::plan::kept_fields::{KeptField, kept_secret_warning};
 use crate::plan::pointer::unescape_pointer;
 
 /// The fields of a pack that hold pack values as a tree.
@@ -37,9 +36,7 @@ pub(super) fn diff_documents(
 ) -> Result<(BTreeMap<String, String>, Vec<Problem>), Error> {
     let fields = comparable_fields(after)?;
     let mut diffs = diff_fields(&comparable_fields(before)?, &fields);
-    let kept = newly_omitted_fields(before, after);
-    let mut warnings: Vec<Problem> = kept.iter().map(KeptField::to_warning).collect();
-    warnings.extend(kept_value_warnings(before, after));
+    let mut warnings = kept_value_warnings(before, after);
     let mut changes = BTreeMap::new();
     diffs.retain(|diff| !is_same_image(diff));
     let entries = added_or_removed_entries(&diffs);
@@ -47,9 +44,6 @@ pub(super) fn diff_documents(
         let Some((name, change)) = describe_field(diff, &entries) else {
             continue;
         };
-        if kept.iter().any(|field| is_part_of(diff, field)) {
-            continue;
-        }
 
         let is_cluster = matches!(after.described, Described::Cluster(_));
         let effect = diff
@@ -67,27 +61,7 @@ pub(super) fn diff_documents(
     Ok((changes, warnings))
 }
 
-fn newly_omitted_fields<'a>(before: &AnyDocument, after: &'a AnyDocument) -> Vec<KeptField<'a>> {
-    let (Described::Cluster(before), Described::Cluster(after)) =
-        (&before.described, &after.described)
-    else {
-        return Vec::new();
-    };
-    let earlier = KeptField::omitted_by(before);
-    let pools = before.plan();
-
-    let mut fields = KeptField::omitted_by(after);
-    fields.retain(|field| {
-        after.managed_by == ManagedBy::Palette
-            && field.pool.is_none_or(|pool| pools.pool(pool).is_some())
-            && earlier
-                .iter()
-                .all(|other| (other.key, other.pool) != (field.key, field.pool))
-    });
-    fields
-}
-
-/// A removed secret keeps its value, and a lower minimum does not shrink an autoscaled pool.
+/// A removed namespace stays, and a lower minimum does not shrink an autoscaled pool.
 fn kept_value_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<Problem> {
     let (Described::Cluster(before), Described::Cluster(after)) =
         (&before.described, &after.described)
@@ -96,19 +70,19 @@ fn kept_value_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<Problem
     };
 
     let mut warnings = Vec::new();
-    let earlier_entries = ProfileEntry::list(before);
-    for entry in ProfileEntry::list(after) {
-        let desired = &entry.desired;
-        let earlier = earlier_entries
-            .iter()
-            .filter(|earlier| earlier.desired.name == desired.name);
-        let secrets = earlier.flat_map(|earlier| earlier.desired.secret_variables.keys());
-        let removed = secrets.filter(|name| {
-            !desired.secret_variables.contains_key(*name) && !desired.variables.contains_key(*name)
-        });
-        let field = format!("{}/{}", entry.path, entry.secrets_field());
-        warnings.extend(removed.map(|name| kept_secret_warning(&field, name)));
-    }
+    let listed: Vec<_> = after
+        .namespaces
+        .iter()
+        .flatten()
+        .map(|namespace| &namespace.name)
+        .collect();
+    let earlier = before
+        .namespaces
+        .iter()
+        .flatten()
+        .filter(|_| after.managed_by == ManagedBy::Palette);
+    let removed = earlier.filter(|namespace| !listed.contains(&&namespace.name));
+    warnings.extend(removed.map(|namespace| kept_namespace_warning(&after.name, &namespace.name)));
 
     for (index, pool) in after.workers.iter().enumerate() {
         let mut earlier = before.workers.iter();
@@ -124,19 +98,6 @@ fn kept_value_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<Problem
         }
     }
     warnings
-}
-
-/// The paths of differences name a worker pool, instead of its position.
-fn is_part_of(diff: &FieldDiff, field: &KeptField<'_>) -> bool {
-    match field
-        .pool
-        .filter(|_| field.pointer.starts_with("/workers/"))
-    {
-        Some(pool) => diff
-            .path
-            .starts_with(&format!("/workers/{pool}/{}", field.key)),
-        None => diff.path.starts_with(&field.pointer),
-    }
 }
 
 /// A pool's image may be written with or without its operating system.

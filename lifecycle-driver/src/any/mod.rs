@@ -202,6 +202,13 @@ impl AnyDriver {
         self
     }
 
+    /// See [`Driver::prune`]. Other back ends have nothing to prune.
+    #[must_use]
+    pub fn prune(mut self, prune: bool) -> Self {
+        self.limits_mut().prunes |= prune;
+        self
+    }
+
     /// Lets the operations of one run share their lists of machines.
     pub(crate) fn share_machine_lists(&mut self, cache: &MachineListCache) {
         if let Self::Clusters(driver) = self {

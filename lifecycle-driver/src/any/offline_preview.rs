@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::spec::PoolsDocument;
+use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
 use lifecycle_core::{
-    Code, Finding, IsCancelled, ManagedBy, Plan, Refusal, Scenario, Severity, WorldSource,
+    Code, Finding, IsCancelled, ManagedBy, Plan, Refusal, Scenario, Severity, Verb, WorldSource,
     cluster_pool_key,
 };
 use sdk_transport::Error;
@@ -22,6 +23,7 @@ use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::steps::{describe_actions, timed_steps};
 use crate::plan::{format_count, run_cancellable};
 use crate::pools::schedule_of_plan;
+use crate::preflight::ignored_fields::{ExistingCluster, refuse_ignored_values, replace_warnings};
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The change between two versions of a document, planned without any server.
@@ -157,6 +159,37 @@ fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<F
     warnings.collect()
 }
 
+/// Returns the values that `apply` would refuse because the back end ignores them.
+fn ignored_value_errors(
+    before: Option<&AnyDocument>,
+    after: &AnyDocument,
+    plan: &Plan,
+) -> Vec<Problem> {
+    let Described::Cluster(after) = &after.described else {
+        return Vec::new();
+    };
+    let values = ignored_cluster_values(after, after.managed_by);
+    let Some(Described::Cluster(before)) = before.map(|before| &before.described) else {
+        return refuse_ignored_values(&values, None);
+    };
+
+    let earlier = ignored_cluster_values(before, after.managed_by);
+    let cluster = ExistingCluster {
+        is_new_value: &|id| earlier.iter().all(|value| value.id != id),
+        has_pool: &|name| {
+            before.control_plane.name == name || before.workers.iter().any(|pool| pool.name == name)
+        },
+        releases_nodes_of: &|name| {
+            let key = cluster_pool_key(&after.name, name);
+            let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
+            actions.any(|action| {
+                matches!(action.verb, Verb::Release { .. }) && action.pool() == Some(&key)
+            })
+        },
+    };
+    refuse_ignored_values(&values, Some(&cluster))
+}
+
 impl OfflinePreview {
     /// Plans on another thread, which stops when the future is dropped.
     ///
@@ -233,6 +266,8 @@ impl OfflinePreview {
             .map(|problem| problem.with_position(&after.positions))
             .collect();
 
+        let ignored = ignored_value_errors(before, after, &preview.plan);
+        replace_warnings(&mut preview.warnings, ignored);
         let refused: Vec<Problem> = preview
             .warnings
             .extract_if(.., |problem| problem.is_error())
@@ -291,7 +326,14 @@ impl OfflinePreview {
             view.summary = format_count(view.rows.len(), "change");
         }
 
-        view.is_repave = !is_pools && view.counts[1] > 0;
+        let removes_pool = self.changes.iter().any(|(field, change)| {
+            change == "removed"
+                && field
+                    .strip_prefix("workers/")
+                    .is_some_and(|pool| !pool.contains('/'))
+        });
+        view.is_repave = !is_pools && (view.counts[1] > 0 || removes_pool);
+        view.only_removes_pools = view.counts[1] == 0;
         view.is_serial &= self.managed_by != ManagedBy::Palette;
         view.notes.clone_from(&self.plan.notes);
         view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));

@@ -105,7 +105,7 @@ impl AnyPreview {
         }
     }
 
-    /// Returns whether the change replaces nodes and still needs approval.
+    /// Returns whether the change replaces nodes or removes a pool, and still needs approval.
     #[must_use]
     pub fn needs_approval(&self) -> bool {
         matches!(self, Self::ClusterPreview(preview) if preview.needs_approval)

@@ -148,9 +148,10 @@ fn comparable_fields(object: &Object) -> Value {
     }
     let annotations = object.0.pointer("/metadata/annotations");
     let annotations = annotations.and_then(Value::as_object).into_iter().flatten();
-    // Concurrent operations set and remove the approval annotation.
+    // Concurrent operations set and remove these two.
     let is_managed = |name: &str| {
-        name.starts_with("palette-maas/") && name != APPROVED_ANNOTATION
+        name.starts_with("palette-maas/")
+            && ![APPROVED_ANNOTATION, cluster_api::IGNORED_ANNOTATION].contains(&name)
             || name == "kubernetes.io/description"
             || name.contains("autoscaler")
     };

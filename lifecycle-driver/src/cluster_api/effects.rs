@@ -15,12 +15,14 @@ use crate::plan::settings::repeated_replacement_path;
 use crate::status::count;
 use crate::{Endpoints, ObservedNode};
 
-/// Returns the replacement that the approval annotation records for an effect.
-pub(super) fn replacement_targets(
-    document: &ClusterDocument,
-    effect: &Effect,
-) -> ReplacementTargets {
+fn replacement_targets(document: &ClusterDocument, effect: &Effect) -> ReplacementTargets {
     ReplacementTargets::with_node_settings(&document.plan(), |pool| effect.replaces_nodes_of(pool))
+}
+
+/// Returns what the approval annotation records for an effect: the replacement, and the pools that go with their nodes.
+pub(super) fn approval_targets(document: &ClusterDocument, effect: &Effect) -> ReplacementTargets {
+    replacement_targets(document, effect)
+        .with_removals(effect.nodes_of_dropped_pools().map(Target::pool))
 }
 
 impl StagedChanges {
@@ -29,13 +31,14 @@ impl StagedChanges {
         let annotation = self.observed.approval_annotation();
         let is_resumed = replacement_targets(document, &effect).is_approved_by(annotation);
 
+        let is_approved_earlier = approval_targets(document, &effect).is_approved_by(annotation);
         let mut proposal = Proposal::new(effect);
         proposal.add_findings(self.blockers.iter().cloned());
         proposal.protections = self.protections.clone();
         proposal.in_use = count(self.observed.nodes_with_maas_machine().iter());
         proposal.max_lost = document.max_lost;
         proposal.repave = Some(Repave {
-            is_approved_earlier: is_resumed,
+            is_approved_earlier,
             ..Repave::default()
         });
         proposal.progress = if is_resumed {
@@ -59,6 +62,13 @@ impl StagedChanges {
         for owner in self.scaling.owners() {
             effect.add_pool(&self.pool_change(owner, &outdated));
 
+            let is_surplus = self
+                .surplus
+                .iter()
+                .any(|object| object.kind_and_name() == owner.key);
+            if is_surplus && document.workers.iter().all(|pool| pool.name != owner.pool) {
+                effect.drop_pool(&owner.pool);
+            }
             let repeats = self.count_repeated_replacements(owner);
             effect.add_repeated_replacements(&owner.pool, repeats);
             if repeats > 0 {

@@ -12,6 +12,7 @@ use crate::problem::Problem;
 
 /// Compares the documents that two sets of objects stand for, and reports each edit that the nodes will not get.
 pub(super) fn check_edits(
+    document: &ClusterDocument,
     observed: &Snapshot,
     existing: &[Object],
     wanted: &[Object],
@@ -35,6 +36,18 @@ pub(super) fn check_edits(
         );
     }
 
+    // A range takes effect until kubeadm has used it. After that, a document that omits it asks for nothing.
+    let network = &document.network;
+    for (path, range) in [
+        ("/network/pod_cidr", network.pod_cidr),
+        ("/network/service_cidr", network.service_cidr),
+    ] {
+        for problem in problems.iter_mut().filter(|problem| problem.path == path) {
+            if range.is_none() || !observed.is_initialized() {
+                *problem = problem.clone().into_warning();
+            }
+        }
+    }
     problems.retain(|problem| problem.is_error() || observed.is_initialized());
     problems
 }

@@ -13,6 +13,7 @@ mod effects;
 mod field_ownership;
 mod hold_checks;
 mod holds;
+mod ignored_values;
 mod ineffective_edits;
 mod machine_claims;
 mod machine_maintenance;

@@ -17,6 +17,7 @@ use super::diff::{
     rewrite_as_field_diffs,
 };
 use super::field_ownership::{explain_rejection, keep_selectors};
+use super::ignored_values::check_ignored_values;
 use super::ineffective_edits::{check_control_plane_zones, check_edits, keep_address_ranges};
 use super::machine_maintenance::read_protections;
 use super::object::{
@@ -29,8 +30,7 @@ use super::observe::{
 use super::preflight;
 use super::provider_version::check_tags;
 use super::rollout_stages::{
-    StagedChanges, build_rollout_stages, is_capacity_problem, minor_upgrade_steps,
-    multi_step_upgrade_warning,
+    StagedChanges, build_rollout_stages, minor_upgrade_steps, multi_step_upgrade_warning,
 };
 use super::scaling::{Scaling, select_scale_down_targets};
 use super::scaling::{carry_over_autoscaled_nodes, warn_about_sizes_out_of_bounds};
@@ -40,10 +40,12 @@ use super::takeover::{
     check_control_plane_name, has_foreign_objects, has_other_references, may_be_unrelated,
     name_taken_problem, warn_about_kept_settings,
 };
+use crate::gate::is_waivable;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::{MaasInventory, images::list_images};
 use crate::manifests::with_addons;
+use crate::preflight::constraints::check_unsent_constraints;
 use crate::problem::{locate_findings, problems_to_error};
 use crate::reconcile::Reporter;
 use crate::status::count;
@@ -104,6 +106,10 @@ pub(super) async fn plan_changes(
     // A document that was loaded from a file already contains its addons.
     let document = with_addons(source.document, "")?;
     let positions = source.positions;
+    let empty_values = source.empty_value_errors();
+    if !empty_values.is_empty() {
+        return Err(problems_to_error(&empty_values));
+    }
     let name = &document.name;
     let refused =
         |refused: Refused| problems_to_error(&locate_findings(refused.findings, positions));
@@ -141,7 +147,7 @@ pub(super) async fn plan_changes(
 
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_preflight_problems(&preflight, observed.cluster.is_none())
-            .chain(check_edits(&observed, &existing, &objects))
+            .chain(check_edits(&document, &observed, &existing, &objects))
             .partition(Problem::is_error);
     warnings.extend(more);
     blockers.extend(Box::pin(check_tags(ctx, &document, &mut warnings)).await);
@@ -190,7 +196,7 @@ pub(super) async fn plan_changes(
         ..StagedChanges::default()
     };
 
-    if staged.blockers.iter().all(is_capacity_problem) {
+    if staged.blockers.iter().all(is_waivable) {
         compare_with_dry_run(ctx, &mut staged, &step_objects, &existing, report).await?;
         staged
             .warnings
@@ -328,6 +334,17 @@ async fn read_affected_machines(
     let effect = staged.to_effect(document, Endpoints::default());
     staged.protections = read_protections(ctx, &effect, &staged.observed).await?;
 
+    let mut ignored = add_line_numbers(
+        check_ignored_values(document, &staged.observed, &effect),
+        source.positions,
+    );
+    // A saved plan that has such values is one of release 0.1.0, and does what it showed.
+    ignored.retain(|_| ctx.limits.agreement.is_none());
+    staged
+        .warnings
+        .retain(|warning| ignored.iter().all(|error| error.path != warning.path));
+    staged.blockers.extend(ignored);
+
     let guests = &staged.protections.guests;
     match guests.check_effect(&effect, document.vm_hosts) {
         Some(problem) if problem.is_error() => staged.blockers.push(problem),
@@ -347,6 +364,14 @@ async fn read_affected_machines(
     if staged.observed.cluster.is_some() {
         let mut spec = document.plan();
         spec.managed_by = ManagedBy::ClusterApi;
+        let machines = inventory.machines.as_deref().unwrap_or_default();
+        let mut unsent =
+            check_unsent_constraints(&spec, machines, |pool| effect.allocates_for(&pool.id));
+        unsent.retain(Problem::is_error);
+        staged
+            .blockers
+            .extend(add_line_numbers(unsent, source.positions));
+
         let reserved = check_reservations(&spec, &inventory.reserved);
         staged.protections.reservations = add_line_numbers(reserved, source.positions);
         staged.protections.has_hidden_reservations = !inventory.sees_all_machines;

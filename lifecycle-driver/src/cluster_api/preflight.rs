@@ -18,7 +18,7 @@ use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::capacity::check_pool_capacity;
 use crate::preflight::capacity::undeployable_warnings;
-use crate::preflight::constraints::ignored_constraint_warnings;
+use crate::preflight::constraints::check_unsent_constraints;
 use crate::preflight::{failed_login_checks, resources};
 use crate::{Check, CheckName, Preflight, Problem};
 
@@ -198,7 +198,11 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
     problems.extend(check_reservations_for_creation(&document.plan(), inventory));
-    problems.extend(ignored_constraint_warnings(document, machines));
+    problems.extend(check_unsent_constraints(
+        &document.plan(),
+        machines,
+        |pool| pool.size > 0,
+    ));
 
     let control_plane = &document.control_plane;
     let workers = document.workers.iter();

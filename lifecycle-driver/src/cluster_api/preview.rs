@@ -16,9 +16,10 @@ use super::observe::{ClusterState, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
 use super::preflight;
 use super::releases::{find_awaited_machine, unreleased_machine_warning};
-use super::rollout_stages::{StagedChanges, is_capacity_problem};
+use super::rollout_stages::StagedChanges;
 use super::stall_detection::find_pauses;
 use crate::gate::Assessment;
+use crate::gate::is_waivable;
 use crate::inventory::region_erasure::expected_erasure;
 use crate::inventory::usage::Usage;
 use crate::inventory::{list_candidate_machines, list_subnets};
@@ -51,7 +52,7 @@ pub(super) fn assess_apply<'a>(
             // Cluster API starts despite a shortage, and waits for machines.
             let missing = plan.blockers.iter().cloned().map(Problem::from);
             let missing = missing.map(Problem::into_warning);
-            preview.warnings = missing.filter(is_capacity_problem).collect();
+            preview.warnings = missing.filter(is_waivable).collect();
             preview.plan = Some(plan).filter(|plan| plan.feasible).unwrap_or_default();
             preview.without_workers_s = workload_downtime_s(document, &preview.plan, u32::MAX);
         }

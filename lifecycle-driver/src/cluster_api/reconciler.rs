@@ -9,7 +9,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, deadline};
 use super::addons::{AddonWatch, has_unsent_addons};
 use super::binding::{leave_other_changes, list_removals};
 use super::context::{Context, FIELD_MANAGER};
-use super::effects::replacement_targets;
+use super::effects::approval_targets;
+use super::ignored_values::record_ignored_values;
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
     MACHINE_TEMPLATE, Object, RESOURCE_SET, is_node_pool_object, template_refs,
@@ -139,7 +140,7 @@ impl<'a> ApplyReconciler<'a> {
         let document = self.source.document;
         let proposal = staged.to_proposal(document, Endpoints::default());
         let effect = &proposal.effect;
-        if !replacement_targets(document, effect).is_approved_by(Some(&self.approved)) {
+        if !approval_targets(document, effect).is_approved_by(Some(&self.approved)) {
             Repave::default().check(effect, ApprovalPolicy::Fail)?;
         }
 
@@ -435,7 +436,9 @@ pub(super) fn start_apply(
     let supervisor = Supervisor::new("apply", &document.name, &ctx.clock).limited_by(&ctx.watch);
     Operation::start(supervisor, move |report| async move {
         let source = DocumentRef::from((&document, &positions));
-        apply_document(&ctx, source, &options, &report).await
+        let applied = apply_document(&ctx, source, &options, &report).await?;
+        record_ignored_values(&ctx, &document, &report).await;
+        Ok(applied)
     })
 }
 
@@ -485,7 +488,7 @@ pub(super) async fn apply_document(
 
     let mut rollout = ApplyReconciler {
         losses,
-        approved: replacement_targets(document, &effect).to_string(),
+        approved: approval_targets(document, &effect).to_string(),
         unchanged_pools: pools.map(|owner| owner.pool.clone()).collect(),
         ..ApplyReconciler::new(ctx, source, staged, watch, permit)
     };
@@ -532,14 +535,16 @@ async fn record_approval(
 ) -> bool {
     let name = &document.name;
     let annotation = staged.observed.approval_annotation();
-    let replacement = replacement_targets(document, effect);
+    let replacement = approval_targets(document, effect);
     if replacement.is_empty() {
         return annotation.is_some();
     }
 
-    report
-        .announce_step(describe_replacement(name, &effect.replaced_nodes()))
-        .await;
+    if effect.replaces_nodes() {
+        report
+            .announce_step(describe_replacement(name, &effect.replaced_nodes()))
+            .await;
+    }
     if !replacement.is_approved_by(annotation) {
         let annotation = replacement.to_string();
         let result = ctx

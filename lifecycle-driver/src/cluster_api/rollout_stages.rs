@@ -317,10 +317,6 @@ fn find_image_for_minor_version(
     best.map(|(version, image)| (version, image.clone()))
 }
 
-pub(super) fn is_capacity_problem(problem: &Problem) -> bool {
-    problem.code == Code::Capacity.as_str()
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;

@@ -56,8 +56,10 @@ macro_rules! conversions {
         /// Validates the document as `from_yaml` does. A document can name local files, so accept only trusted input.
         impl<'de> Deserialize<'de> for $file {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                let text = Value::deserialize(deserializer)?.to_string();
-                Self::from_yaml(&text).map_err(de::Error::custom)
+                let values = Value::deserialize(deserializer)?;
+                let mut file = Self::from_yaml(&values.to_string()).map_err(de::Error::custom)?;
+                file.positions.forget_empty_keys_of(&values);
+                Ok(file)
             }
         }
     )*};

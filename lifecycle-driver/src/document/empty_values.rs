@@ -1,86 +1,101 @@
-//! Warnings for keys without a value, such as those that an unset template variable or a wrong indent leaves.
+//! Keys without a value, such as those that an unset template variable or a wrong indent leaves.
+//!
+//! A document with such a key still opens, so that it can be deleted or compared. Applying it is refused.
 
 use lifecycle_core::spec::Located;
-use lifecycle_core::spec::tree::{Node, Value};
+use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Code, Finding};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::Problem;
 
 /// The keys that hold the user's own keys.
-const FREE_FORM_KEYS: [&str; 5] = ["patch", "append", "labels", "variables", "secret_variables"];
+const FREE_FORM_KEYS: [&str; 6] = [
+    "annotations",
+    "append",
+    "labels",
+    "patch",
+    "secret_variables",
+    "variables",
+];
 
-/// Returns what follows from ignoring a key, if that allows more disruption than a value would.
-fn consequence(parent: &str, key: &str) -> Option<&'static str> {
-    Some(match (parent, key) {
-        (_, "max_lost") => "any number of machines may be released or redeployed",
-        (_, "maintenance_windows") => "machines may be disrupted at any time",
-        (_, "days") => "the window opens every day",
-        ("", "kubernetes") => "nodes are not drained",
-        ("kubernetes", "context") => "the kubeconfig's current context is used",
-        (_, "keep_disks") => "no disk is preserved",
-        (_, "same_machine") => "an update may move to other machines",
-        (_, "ready") | ("ready", "port") => "an update continues without a port check",
-        (_, "max_unhealthy") => "up to 40% of the pool may be repaired or replaced",
-        ("pools", "user_data") => {
-            "machines are deployed without user data, and those that have some are replaced"
+/// Returns whether ignoring the key would allow more disruption than a value would.
+fn needs_value(pointer: &str) -> bool {
+    let keys = pointer
+        .split('/')
+        .filter(|key| key.parse::<usize>().is_err());
+    let keys: Vec<&str> = keys.collect();
+    let [.., parent, key] = *keys else {
+        return false;
+    };
+    if keys[..keys.len() - 1]
+        .iter()
+        .any(|key| FREE_FORM_KEYS.contains(key))
+    {
+        return false;
+    }
+
+    matches!(
+        (parent, key),
+        (
+            _,
+            "days"
+                | "keep_disks"
+                | "maintenance_windows"
+                | "max_lost"
+                | "max_unhealthy"
+                | "node_repave_interval_s"
+                | "ready"
+                | "remove_first"
+                | "same_machine"
+                | "skip_update"
+                | "update_order"
+        ) | ("", "addon_profiles" | "kubernetes" | "workers")
+            | (
+                "addon_profiles" | "cluster_profile",
+                "packs" | "variables" | "version"
+            )
+            | ("kubernetes", "context")
+            | ("machines", _)
+            | ("packs", "append" | "patch" | "presets" | "values")
+            | ("pools", "erase" | "machines" | "user_data")
+            | ("ready", "port")
+    )
+}
+
+/// Returns whether a program has given the field a value since the text was read.
+fn has_value<D: Serialize + DeserializeOwned + PartialEq>(document: &D, pointer: &str) -> bool {
+    let mut fields = serde_json::to_value(document).unwrap_or_default();
+    let (parent, key) = pointer.rsplit_once('/').unwrap_or_default();
+    let parent = fields
+        .pointer_mut(parent)
+        .and_then(|parent| parent.as_object_mut());
+    parent.and_then(|parent| parent.remove(key)).is_some()
+        && serde_json::from_value::<D>(fields).ok().as_ref() != Some(document)
+}
+
+/// Returns an error for each key that needs a value.
+pub(super) fn find_empty_values(positions: &Positions) -> impl Iterator<Item = Located<Finding>> {
+    let keys = positions
+        .empty_keys()
+        .filter(|(pointer, _)| needs_value(pointer));
+    keys.map(|(pointer, position)| {
+        let key = pointer.rsplit('/').next().unwrap_or_default();
+        let finding = Finding::new(Code::EmptyValue, pointer, format!("`{key}` has no value"));
+        Located {
+            position: Some(position),
+            item: finding.hint(format!("add a value after `{key}:`, or remove the key")),
         }
-        ("pools", "erase") => "the disks of released machines are not erased",
-        ("pools", "machines") => "any machine in the resource pool \"default\" may be deployed",
-        ("machines", "resource_pool") => "machines come from the resource pool \"default\"",
-        ("machines", _) => "this constraint does not limit the machines that may be deployed",
-        ("", "workers") => "every worker pool is removed",
-        ("", "addon_profiles") => {
-            "the add-on profiles that earlier documents attached are detached"
-        }
-        ("cluster_profile" | "addon_profiles", "version") => {
-            "the cluster moves to the highest published version"
-        }
-        ("cluster_profile" | "addon_profiles", "packs" | "variables")
-        | ("packs", "values" | "patch" | "append" | "presets") => "earlier overrides are reset",
-        (_, "skip_update") => "an upgrade replaces the pool's nodes",
-        (_, "update_order") => "the pools may update at the same time",
-        (_, "node_repave_interval_s") => "nodes are replaced without a pause",
-        (_, "remove_first") => "a scale-down may remove any node",
-        _ => return None,
     })
 }
 
-/// Returns the warnings for `node`, which is at the JSON pointer `path`, below the key `parent`.
-pub(super) fn empty_value_warnings(node: &Node, path: &str, parent: &str) -> Vec<Located<Finding>> {
-    let mut warnings = Vec::new();
-    match &node.value {
-        Value::List(items) => {
-            for (index, item) in items.iter().enumerate() {
-                warnings.extend(empty_value_warnings(
-                    item,
-                    &format!("{path}/{index}"),
-                    parent,
-                ));
-            }
-        }
-        Value::Map(entries) if !FREE_FORM_KEYS.contains(&parent) => {
-            for entry in entries {
-                let key = &entry.key;
-                let path = format!("{path}/{}", entry.key);
-                warnings.extend(empty_value_warnings(&entry.value, &path, key));
-
-                if entry.value.value == Value::Null
-                    && let Some(consequence) = consequence(parent, key)
-                {
-                    let item = Finding::new(
-                        Code::EmptyValue,
-                        path,
-                        format!("`{key}` has no value, so {consequence}"),
-                    )
-                    .hint(format!(
-                        "add a value after `{key}:`, or remove the key if you mean that"
-                    ));
-                    warnings.push(Located {
-                        position: entry.key_position,
-                        item,
-                    });
-                }
-            }
-        }
-        _ => {}
-    }
-    warnings
+/// Returns the errors that prevent applying a document.
+pub(crate) fn empty_value_errors<D>(document: &D, positions: &Positions) -> Vec<Problem>
+where
+    D: Serialize + DeserializeOwned + PartialEq,
+{
+    let errors =
+        find_empty_values(positions).filter(|error| !has_value(document, &error.item.path));
+    errors.map(Problem::from).collect()
 }

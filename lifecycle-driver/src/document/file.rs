@@ -120,6 +120,10 @@ impl<'a> DocumentRef<'a> {
         &self.document.name
     }
 
+    pub(crate) fn empty_value_errors(self) -> Vec<Problem> {
+        super::empty_value_errors(self.document, self.positions)
+    }
+
     pub(crate) fn into_owned(self) -> (spec::ClusterDocument, Positions) {
         (self.document.clone(), self.positions.clone())
     }

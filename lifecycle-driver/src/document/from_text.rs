@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use lifecycle_core::spec::WrittenDefaults;
 use sdk_transport::Error;
 
 use super::GatewayDocument;
@@ -39,25 +40,21 @@ from_text!(
 );
 
 macro_rules! to_yaml {
-    ($($document:ty),*) => {$(
+    ($($document:ty: $($defaults:ident)?),*) => {$(
         impl $document {
             /// Formats the document as YAML, without the comments of its source.
             ///
             /// # Errors
             /// See [`write`](super::write).
             pub fn to_yaml(&self) -> Result<String, Error> {
-                super::write(&self.document)
+                let defaults = None$(.or(Some(&self.document.$defaults)))?;
+                super::write_with_defaults(&self.document, defaults.unwrap_or(&WrittenDefaults::default()))
             }
         }
     )*};
 }
 
-to_yaml!(
-    ClusterDocument,
-    GatewayDocument,
-    PoolsDocument,
-    ProfileDocument
-);
+to_yaml!(ClusterDocument: written_defaults, GatewayDocument: written_defaults, PoolsDocument:, ProfileDocument:);
 
 #[cfg(test)]
 mod tests {

@@ -34,6 +34,7 @@ use serde::Serialize;
 use crate::Problem;
 use crate::problem::problems_to_input_error;
 
+pub(crate) use self::empty_values::empty_value_errors;
 pub use self::error_hints::ForeignFile;
 pub(crate) use self::file::UNKNOWN_POSITIONS;
 pub use self::file::{ClusterDocument, DocumentRef};
@@ -247,6 +248,20 @@ pub fn write(document: &impl Serialize) -> Result<String, Error> {
         .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
 }
 
+/// Like [`write()`], with the defaults that the document's author has written, because `apply` sets those too.
+pub(crate) fn write_with_defaults(
+    document: &impl Serialize,
+    defaults: &spec::WrittenDefaults,
+) -> Result<String, Error> {
+    let text = write(document)?;
+    if defaults.iter().next().is_none() {
+        return Ok(text);
+    }
+    let mut root = read_tree(&text)?;
+    defaults.restore(&mut root);
+    write(&root)
+}
+
 /// Adds the line and column to each finding.
 #[must_use]
 pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Finding>> {
@@ -315,7 +330,10 @@ fn parse_and_validate<D>(
     let (document, mut findings) = read_and_check(&root, read, check);
     match document {
         Some(document) if !findings.iter().any(|f| f.item.severity == Severity::Error) => {
-            findings.extend(empty_values::empty_value_warnings(&root, "", ""));
+            for mut finding in empty_values::find_empty_values(&positions) {
+                finding.item.severity = Severity::Warning;
+                findings.push(finding);
+            }
             Ok((document, positions, findings))
         }
         _ => {

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use super::argument::Argument;
 use crate::any::UNNAMED_FILE;
-use crate::any::{AnyDocument, AnyDriver, DocumentKind, Subject};
-use crate::document::{ClusterDocument, read_tree, write};
+use crate::any::{AnyDocument, AnyDriver, Described, DocumentKind, Subject};
+use crate::document::{ClusterDocument, read_tree, write, write_with_defaults};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
 use crate::set::names_relative_file;
 
@@ -156,7 +156,11 @@ fn record_source_file(fields: &mut Value, document: &AnyDocument) {
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every invalid field.
 pub fn write_document(kind: &str, fields: &Value) -> Result<String, Error> {
     let document = AnyDocument::of_values(DocumentKind::named(kind)?, fields, None, "document")?;
-    write(&document.described)
+    match &document.described {
+        Described::Cluster(cluster) => write_with_defaults(cluster, &cluster.written_defaults),
+        Described::Gateway(gateway) => write_with_defaults(gateway, &gateway.written_defaults),
+        other => write(other),
+    }
 }
 
 #[derive(Deserialize)]

@@ -79,7 +79,7 @@ impl AnyDriver {
     ///
     /// | Driver | Queries | Arguments |
     /// |---|---|---|
-    /// | any | `check`, `preview` | document |
+    /// | any | `check`, `preview`, `preview_with_prune` | document |
     /// | any | `check`, `preview`, `preview_delete` | `{"documents": […]}` |
     /// | any | `status`, `describe` | name |
     /// | any | `preview_delete` | name or document |

@@ -184,6 +184,8 @@ pub(crate) struct Effect {
     replaced_pools: BTreeSet<String>,
     /// The pools for which this operation, and not only an earlier request, makes the back end allocate machines.
     allocating_pools: BTreeSet<String>,
+    /// The pools that the document no longer has.
+    dropped_pools: BTreeSet<String>,
 }
 
 impl Effect {
@@ -201,6 +203,7 @@ impl Effect {
             takedowns: Vec::new(),
             replaced_pools: BTreeSet::new(),
             allocating_pools: BTreeSet::new(),
+            dropped_pools: BTreeSet::new(),
         }
     }
 
@@ -310,6 +313,21 @@ impl Effect {
     pub(crate) fn expect_replacement(&mut self, pool: &str) {
         self.replaced_pools.insert(pool.to_owned());
         self.allocating_pools.insert(pool.to_owned());
+    }
+
+    /// Marks a pool as deleted, and not only shrunk.
+    pub(crate) fn drop_pool(&mut self, pool: &str) {
+        self.dropped_pools.insert(pool.to_owned());
+    }
+
+    /// Returns the nodes that this operation removes together with their pool.
+    pub(crate) fn nodes_of_dropped_pools(&self) -> impl Iterator<Item = &Target> {
+        self.machines_at_risk()
+            .filter(|node| self.dropped_pools.contains(node.pool()))
+    }
+
+    pub(crate) fn releases_nodes_of(&self, pool: &str) -> bool {
+        self.machines_at_risk().any(|node| node.pool() == pool)
     }
 
     pub(crate) fn replaces_nodes(&self) -> bool {

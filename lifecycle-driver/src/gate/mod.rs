@@ -22,7 +22,7 @@ pub(crate) mod verdict;
 
 pub(crate) use self::assessment::Assessment;
 pub(crate) use self::effect::{Cause, Effect, PoolChange, Target};
-pub(crate) use self::proposal::{Consent, Progress, Proposal};
+pub(crate) use self::proposal::{Consent, Progress, Proposal, is_waivable};
 pub(crate) use self::protections::Protections;
 pub(crate) use self::repave::Repave;
 pub(crate) use self::verdict::{Admission, Permit, RecoveryPermit};

@@ -134,7 +134,7 @@ impl Proposal {
     /// Adds the errors among the findings of a preflight check. `ignore_blockers` passes a shortage of machines.
     pub(crate) fn add_findings(&mut self, problems: impl IntoIterator<Item = Problem>) {
         for problem in problems.into_iter().filter(Problem::is_error) {
-            if problem.code == Code::Capacity.as_str() {
+            if is_waivable(&problem) {
                 self.waivable.push(problem);
             } else {
                 self.blockers.push(problem);
@@ -150,6 +150,13 @@ impl Proposal {
     pub(crate) fn has_blockers(&self) -> bool {
         !self.blockers.is_empty() || !self.waivable.is_empty()
     }
+}
+
+/// Returns whether `ignore_blockers` passes an error about the free machines.
+pub(crate) fn is_waivable(problem: &Problem) -> bool {
+    [Code::Capacity, Code::UnsentConstraint]
+        .iter()
+        .any(|code| problem.code == code.as_str())
 }
 
 /// What the caller of an operation has allowed.

@@ -1,9 +1,13 @@
-//! The rule that no node of a cluster or gateway is replaced without approval.
+//! The rule that no node of a cluster or gateway is replaced, and no pool with nodes is removed, without approval.
+
+use std::collections::BTreeSet;
 
 use sdk_transport::Error;
 
-use super::effect::Effect;
-use crate::plan::approval::{ApprovalNeeds, ApprovalPolicy, approval_needed_error};
+use super::effect::{Effect, Target};
+use crate::plan::approval::{
+    ApprovalNeeds, ApprovalPolicy, approval_needed_error, removal_approval_needed_error,
+};
 
 /// What decides, besides the effect, whether a change to a cluster needs approval.
 #[derive(Clone, Copy, Debug, Default)]
@@ -19,17 +23,34 @@ pub(crate) struct Repave {
 impl Repave {
     /// Fails with `APPROVAL_NEEDED` if `policy` does not let the effect start without a new approval.
     pub(crate) fn check(self, effect: &Effect, policy: ApprovalPolicy) -> Result<(), Error> {
+        let pools: BTreeSet<&str> = effect.nodes_of_dropped_pools().map(Target::pool).collect();
         let needs = ApprovalNeeds {
-            replaces_nodes: effect.replaces_nodes(),
-            is_profile_change_only: self.is_profile_change_only,
+            replaces_nodes: effect.replaces_nodes() || !pools.is_empty(),
+            is_profile_change_only: self.is_profile_change_only && pools.is_empty(),
             palette_requires_approval: self.is_held_by_palette,
         };
         if self.is_approved_earlier || policy.allows_change(needs) {
             return Ok(());
         }
 
-        let nodes = effect.replaced_nodes();
-        let hint = policy.how_to_approve_hint();
-        Err(approval_needed_error(&effect.base.name, &nodes, hint))
+        let mut nodes = effect.replaced_nodes();
+        let name = &effect.base.name;
+        if pools.is_empty() {
+            return Err(approval_needed_error(
+                name,
+                &nodes,
+                policy.how_to_approve_hint(),
+            ));
+        }
+        let removed = effect
+            .nodes_of_dropped_pools()
+            .map(|node| node.resource.name.clone());
+        let removed: Vec<String> = removed.filter(|node| !nodes.contains(node)).collect();
+        nodes.extend(removed);
+        Err(removal_approval_needed_error(
+            name,
+            &Vec::from_iter(pools),
+            &nodes,
+        ))
     }
 }

@@ -41,6 +41,12 @@ impl Effect {
         Self::for_document(&wanted.name, &wanted, place, key)
     }
 
+    /// Returns the effect of a document on Palette, whose saved plan remembers whether it prunes.
+    pub(crate) const fn pruning(mut self, prunes: bool) -> Self {
+        self.base.prunes = Some(prunes);
+        self
+    }
+
     pub(crate) fn to_saved_plan(&self) -> SavedPlan {
         self.to_plan().encode()
     }

@@ -6,8 +6,8 @@ use lifecycle_core::{
 use palette_client::MaasCredentials;
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
+use super::store::gateway_cluster::GatewayValues;
 use super::store::stored_forms::FoundForms;
-use crate::WatchOptions;
 use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
@@ -19,6 +19,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::region::LocalClusters;
 use crate::status::planning_input::EngineInput;
+use crate::{Problem, WatchOptions};
 
 pub(crate) const SELECT_PROJECT_HINT: &str =
     "select a project with PALETTE_PROJECT or the Palette client's `project` setting";
@@ -96,6 +97,8 @@ pub(crate) struct Context {
     pub(crate) digest_key: CachedKey,
     /// The UID of the listed cluster that the caller has passed in place of a name.
     pub(crate) listed_uid: Option<String>,
+    /// From the gateway document of which the cluster document is a part.
+    pub(crate) gateway_values: GatewayValues,
 }
 
 impl Context {
@@ -122,6 +125,7 @@ impl Context {
             forecast: Forecast::default(),
             ignores_validation: false,
             listed_uid: None,
+            gateway_values: GatewayValues::default(),
             digest_key: CachedKey::default(),
             stored_forms: FoundForms::default(),
         }
@@ -143,6 +147,14 @@ impl Context {
     pub(crate) fn ignoring_validation(mut self, ignore: bool) -> Self {
         self.ignores_validation |= ignore;
         self
+    }
+
+    /// Gives an error a way past it: a warning if the user ignores blockers, and otherwise a hint that names that option.
+    pub(crate) fn overridable(&self, problem: Problem) -> Problem {
+        if self.ignores_validation || !problem.is_error() {
+            return problem.into_warning();
+        }
+        problem.waivable()
     }
 
     /// Returns a context that sends each read only once. Use it for one observation, and never for a write.

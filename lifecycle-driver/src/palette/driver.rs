@@ -100,6 +100,15 @@ impl Driver {
         self
     }
 
+    /// Makes previews and `apply` also remove the settings and pools that no document has set. Default: `false`.
+    ///
+    /// Other clients' add-on profiles, role bindings and namespaces still stay. A saved plan remembers this choice.
+    #[must_use]
+    pub fn prune(mut self, prune: bool) -> Self {
+        self.context.limits.prunes = prune;
+        self
+    }
+
     /// Creates a driver that manages clusters through a Cluster API management cluster, without Palette.
     ///
     /// The clusters use the machines of the given MAAS region. See [`ClusterApiDriver`] for an example.

@@ -23,6 +23,7 @@ pub(crate) use self::observe::nodes::to_observed_node;
 pub(crate) use self::observe::profiles::versions::{parse_version, unwritten_version_warning};
 pub(crate) use self::observe::project::project_uid_and_name;
 pub(crate) use self::optional_routes::is_route_unavailable;
+pub(crate) use self::plan::omitted::namespaces::kept_namespace_warning;
 pub use self::plan::zones::list_feasible_zones;
 pub(crate) use self::profile_document::plan_profile;
 pub use self::profile_document::{

@@ -12,6 +12,7 @@ use sdk_transport::{Error, Message, Suggestion, message, write_escaped};
 use serde_json::json;
 
 use super::format_count;
+use super::settings::REMOVED;
 use super::text::format_names;
 use crate::{APPROVAL_NEEDED, Problem};
 use lifecycle_core::spec::fingerprint;
@@ -53,6 +54,13 @@ impl ReplacementTargets {
             )
         });
         Self(revisions.collect())
+    }
+
+    /// Adds the pools that are removed with their nodes.
+    pub(crate) fn with_removals<'a>(mut self, pools: impl Iterator<Item = &'a str>) -> Self {
+        self.0
+            .extend(pools.map(|pool| (pool.to_owned(), REMOVED.to_owned())));
+        self
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -142,6 +150,27 @@ pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
 
 pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Message) -> Error {
     let message = format!("replacing nodes of cluster \"{cluster}\" requires approval");
+    Error::refused(APPROVAL_NEEDED, message)
+        .with_evidence("nodes", format_names(nodes))
+        .with_hint(hint)
+        .with_details(json!({ "replaces": nodes }))
+}
+
+/// `nodes` are all that the change replaces or removes with their pool.
+pub(crate) fn removal_approval_needed_error(
+    cluster: &str,
+    pools: &[&str],
+    nodes: &[String],
+) -> Error {
+    let noun = if pools.len() == 1 { "pool" } else { "pools" };
+    let message = format!(
+        "removing {noun} \"{}\" of cluster \"{cluster}\" requires approval",
+        pools.join("\", \"")
+    );
+    let hint = message![
+        "list the pool in `workers` again, or approve its removal with ",
+        Suggestion::Option("approve_repave")
+    ];
     Error::refused(APPROVAL_NEEDED, message)
         .with_evidence("nodes", format_names(nodes))
         .with_hint(hint)

@@ -89,10 +89,7 @@ fn describe_addon_change(
         (Some(from), None) => (LineKind::Remove, format!("detach {from}")),
         (Some(from), Some(to)) if from != to => (LineKind::Update, format!("{from} → {to}")),
         (Some(version), Some(_)) => (LineKind::Update, version.to_owned()),
-        (None, None) => (
-            LineKind::Remove,
-            "already detached; stop managing it".to_owned(),
-        ),
+        (None, None) => (LineKind::Remove, "detach".to_owned()),
     };
     (
         kind,

@@ -7,7 +7,6 @@ pub(crate) mod diff;
 pub(crate) mod digest;
 mod edit_effect;
 pub(crate) mod endpoints;
-pub(crate) mod kept_fields;
 pub(crate) mod line;
 pub(crate) mod loss_limit;
 pub(crate) mod markdown;

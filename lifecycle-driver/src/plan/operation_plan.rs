@@ -100,6 +100,7 @@ pub(crate) struct OperationPlan {
     pub(crate) max_replaced: BTreeMap<String, u32>,
     /// The checks of a deletion that hidden machines have prevented.
     pub(crate) unchecked: Option<String>,
+    pub(crate) prunes: Option<bool>,
 }
 
 /// Why no operation may run under a stored plan.
@@ -157,6 +158,7 @@ impl OperationPlan {
             preferred_machines: BTreeMap::new(),
             max_replaced: BTreeMap::new(),
             unchecked: None,
+            prunes: None,
         }
     }
 

@@ -32,7 +32,7 @@ pub struct ClusterPreview {
     pub is_new: bool,
     /// Whether the document can be applied, which means that `blockers` is empty.
     pub feasible: bool,
-    /// Whether `apply` needs approval because it replaces nodes. See
+    /// Whether `apply` needs approval because it replaces nodes, or removes a pool that has some. See
     /// [`ApplyOptions::approve_repave`](crate::ApplyOptions).
     pub needs_approval: bool,
     /// The hostnames of the nodes that will be replaced.
@@ -60,6 +60,9 @@ pub struct ClusterPreview {
     /// What remains of earlier changes. The steps and the duration in `plan` include it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remaining: Vec<RemainingWork>,
+    /// The settings and pools that the cluster has, and that no document has set. `apply` keeps them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub not_managed: Vec<String>,
 }
 
 impl ClusterPreview {
@@ -159,6 +162,14 @@ impl ClusterPreview {
         view.project.clone_from(&self.project);
         view.needs_approval = self.needs_approval;
         view.is_repave = self.needs_approval;
+        let is_removal = |change: &Change| matches!(change, Change::RemovedPool { .. });
+        view.only_removes_pools = self.replaces.is_empty() && self.changes.iter().any(is_removal);
+        if !self.not_managed.is_empty() {
+            view.notes.push(format!(
+                "Not managed, and kept: {}.",
+                view.names(&self.not_managed)
+            ));
+        }
         let bootstrap = self.agreement.as_ref().and_then(|saved| {
             saved
                 .settings
@@ -356,8 +367,8 @@ pub const APPROVAL_NEEDED: &str = "APPROVAL_NEEDED";
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ApplyOptions {
-    /// Approve replacing nodes. Without approval, an operation that would replace nodes fails with `APPROVAL_NEEDED`
-    /// before it changes anything.
+    /// Approve replacing nodes, and removing a pool that has nodes. Without approval, such an operation fails with
+    /// `APPROVAL_NEEDED` before it changes anything.
     pub approve_repave: bool,
     /// Wait for approval in Palette. Only a profile change is certain to wait for it, so other changes that replace
     /// nodes still need `approve_repave`.

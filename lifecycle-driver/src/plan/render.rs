@@ -57,6 +57,8 @@ pub struct PlanView {
     pub(super) waits_for_windows: bool,
     /// Whether the plan needs an approval, even if the user is not told how to give it.
     pub(crate) is_repave: bool,
+    /// Whether the approval is only for removing pools.
+    pub(crate) only_removes_pools: bool,
     pub(super) problems: Vec<Problem>,
 }
 
@@ -442,6 +444,14 @@ impl PlanView {
         steps.collect()
     }
 
+    pub(super) const fn approved_action(&self) -> &'static str {
+        if self.only_removes_pools {
+            "Removing a pool"
+        } else {
+            "Replacing nodes"
+        }
+    }
+
     /// Returns the totals and the advice. These lines contain no text from users or servers.
     #[must_use]
     pub fn totals(&self) -> Vec<Line> {
@@ -458,7 +468,10 @@ impl PlanView {
         }
         if self.needs_approval {
             let option = Suggestion::Option("approve_repave");
-            lines.push(Line::plain(&format!("Replacing nodes requires {option}.")));
+            lines.push(Line::plain(&format!(
+                "{} requires {option}.",
+                self.approved_action()
+            )));
         }
         lines
     }

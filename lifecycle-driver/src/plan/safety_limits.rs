@@ -127,6 +127,7 @@ impl OperationPlan {
 
 /// The plans and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent options")]
 pub(crate) struct OperationLimits {
     pub(crate) agreement: Option<Arc<OperationPlan>>,
     pub(crate) max_lost: Option<Pct>,
@@ -143,9 +144,25 @@ pub(crate) struct OperationLimits {
     pub(crate) is_canary: bool,
     /// Whether machines may be allocated and released while MAAS is unknown.
     pub(crate) accepts_unknown_maas: bool,
+    /// Whether the caller has asked to remove the settings that no document has set.
+    pub(crate) prunes: bool,
 }
 
 impl OperationLimits {
+    /// Returns whether the caller or the saved plan asks to prune. The plans of release 0.1.0 always did.
+    pub(crate) fn prunes(&self) -> bool {
+        self.prunes
+            || self
+                .agreement
+                .iter()
+                .any(|saved| saved.prunes != Some(false))
+    }
+
+    /// Returns whether the saved plan is one of release 0.1.0, which had other defaults.
+    pub(crate) fn follows_first_release(&self) -> bool {
+        self.agreement.iter().any(|saved| saved.prunes.is_none())
+    }
+
     /// Returns the `max_lost` that applies: that of the call or the driver, or else that of the document. In a set, the
     /// documents whose drivers have the limit share it.
     pub(crate) fn effective_max_lost(&self, document_limit: Option<Pct>) -> Option<LossLimit> {

@@ -61,6 +61,9 @@ pub struct SavedPlan {
     pub chosen: BTreeMap<String, u32>,
     /// The number of machines that may be allocated for each pool.
     pub taken: BTreeMap<String, u32>,
+    /// Whether the plan for the document of a Palette cluster or gateway removes the settings that no document has set.
+    /// Such a plan without this field removes them too.
+    pub prune: Option<bool>,
 }
 
 impl SavedPlan {
@@ -98,6 +101,7 @@ impl SavedPlan {
             staying: self.staying.clone(),
             chosen: self.chosen.clone(),
             taken: self.taken.clone(),
+            prunes: self.prune,
             binds_earlier_values: self.earlier_values.is_some(),
             ..OperationPlan::new(self.purpose, &self.name, self.place.clone(), String::new())
         };
@@ -138,6 +142,7 @@ impl OperationPlan {
             staying: self.staying,
             chosen: self.chosen,
             taken: self.taken,
+            prune: self.prunes,
         };
         saved.id = saved.checksum();
         saved

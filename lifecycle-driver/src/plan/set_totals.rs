@@ -75,8 +75,13 @@ impl PlanView {
         let approvals = count(|view| view.is_repave);
         if approvals > 0 {
             let documents = format_count(approvals, "document");
+            let action = match count(|view| view.is_repave && view.only_removes_pools) {
+                0 => "Replacing nodes",
+                removals if removals == approvals => "Removing a pool",
+                _ => "Replacing nodes or removing a pool",
+            };
             lines.push(Line::plain(&format!(
-                "Replacing nodes needs approval in {documents}."
+                "{action} needs approval in {documents}."
             )));
         }
         lines

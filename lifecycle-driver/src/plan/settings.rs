@@ -176,7 +176,7 @@ impl PlannedSettings {
     }
 
     /// Returns the path and the new value of each entry that is a change, and not only accompanies one.
-    pub(super) fn changes(&self) -> impl Iterator<Item = (&String, &String)> {
+    pub(crate) fn changes(&self) -> impl Iterator<Item = (&String, &String)> {
         self.new.iter().filter(|(path, value)| {
             let present = self.earlier.get(*path).and_then(|steps| steps.first());
             !is_digest(path) && present != Some(*value)

@@ -8,7 +8,7 @@ use lifecycle_core::{
 };
 use maas_client::VmHost;
 
-use super::constraints::ignored_constraint_warnings;
+use super::constraints::check_unsent_constraints;
 use super::resources::pools_with_paths;
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
@@ -103,7 +103,9 @@ pub(crate) fn check_machines(
             &path,
         ));
     }
-    problems.extend(ignored_constraint_warnings(document, machines));
+    problems.extend(check_unsent_constraints(&plan, machines, |pool| {
+        pool.size > 0
+    }));
     problems.extend(undeployable_warnings(inventory));
 
     let pools = report.pools.iter();

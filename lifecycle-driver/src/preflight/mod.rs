@@ -2,6 +2,7 @@
 
 pub(crate) mod capacity;
 pub(crate) mod constraints;
+pub(crate) mod ignored_fields;
 pub(crate) mod network;
 pub(crate) mod resources;
 

@@ -19,6 +19,7 @@ use crate::inventory::visibility::sees_all_machines;
 use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::plan::operation_plan::OperationPlan;
 use crate::plan::text::format_names;
+use crate::preflight::constraints::unsent_constraint_errors;
 use crate::status::count;
 use crate::warning_codes::NODE_NOT_READY;
 use crate::{ClusterPreview, ObservedNode, Problem, Purpose};
@@ -156,6 +157,7 @@ impl Request<'_> {
         let reserved = check_reservations(spec, &machines).into_iter();
         proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
         proposal.protections.has_hidden_reservations = !is_administrator;
+        proposal.add_findings(unsent_constraint_errors(spec, &machines, &proposal.effect));
         if keeps_out {
             let problems = check_prerequisites(nodes, spec, &machines, is_administrator);
             proposal.blockers.extend(problems);

@@ -36,6 +36,7 @@ pub struct RunRequest {
     pub(super) ignore_windows: bool,
     #[serde(alias = "failFast")]
     pub(super) fail_fast: bool,
+    pub(super) prune: bool,
 
     // Only sets read these. The call for one document has them as its own arguments.
     pub(super) approve_repave: bool,
@@ -53,6 +54,7 @@ impl RunRequest {
         let mut driver = driver
             .with_limits(None, self.max_lost)
             .ignore_windows(self.ignore_windows)
+            .prune(self.prune)
             .with_bootstrap_kubeconfig(self.bootstrap_kubeconfig.as_deref());
 
         let timeout = self.timeout_ms.map(Duration::from_millis);

@@ -73,9 +73,7 @@ exemptions! {
         "A force delete leaves the cluster's machines allocated.";
     NewGatewayTags: [MatchesDocument],
         "gets its machine tags only from a second `apply`.";
-    DroppedAnnotation: [MatchesDocument],
-        "If Palette drops those annotations, an add-on profile that you remove from the document stays \
-         attached.";
+
     StalledMachine: [MaxParallel],
         "When palette-maas repairs an unhealthy machine, these other machines do not count towards `max_parallel`: \
          - A machine that is in maintenance mode, or whose node you have cordoned or tainted `out-of-service`. \

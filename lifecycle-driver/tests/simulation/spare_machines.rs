@@ -3,7 +3,7 @@
 use maas_client::{Client, MachineUpdate};
 use testbed::Testbed;
 
-/// Moves the usable machines of the recorded inventory to one resource pool. Removes those that only slow the run.
+/// Moves the usable machines of the recorded inventory to one resource pool and architecture. Removes those that only slow the run.
 pub(crate) async fn gather_spare_machines(testbed: &Testbed, maas: &Client) {
     let region = testbed.region();
     let clusters = testbed.palette().clusters().into_iter();
@@ -13,7 +13,9 @@ pub(crate) async fn gather_spare_machines(testbed: &Testbed, maas: &Client) {
     machines.retain(|it| !nodes.contains(&it.system_id));
     for machine in machines {
         if machine.status == "Ready" && machine.cpu_count >= 4 && machine.memory_mib >= 8192 {
-            let update = MachineUpdate::new().pool("default");
+            let update = MachineUpdate::new()
+                .pool("default")
+                .architecture("amd64/generic");
             maas.machine(&machine.system_id)
                 .update(&update)
                 .await

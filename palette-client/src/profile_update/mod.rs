@@ -130,6 +130,25 @@ fn find_pack<'a>(profile: &'a ClusterProfileTemplate, name: &str) -> Option<&'a 
 }
 
 impl ClusterHandle {
+    /// Returns the values of `offered` with the overrides in `current`, a pack of `copy`. `None` stands for those of `offered`.
+    #[doc(hidden)]
+    pub async fn carry_overrides(
+        &self,
+        copy: &ClusterProfileTemplate,
+        current: &Pack,
+        offered: &Pack,
+    ) -> Result<Option<String>, Error> {
+        let baselines = Baselines::from_annotations(&self.get().await?.metadata.annotations);
+        let update = PackUpdate {
+            cluster: self,
+            profile: copy,
+            current,
+            offered,
+            deviations: baselines.pack_deviations(copy, &current.name),
+        };
+        update.values_to_send().await
+    }
+
     /// Describes the cluster's overrides that `wanted` does not have, while it has not accepted the update to `offered`.
     /// `wanted` has the names of packs, each with the values that it should have after the update.
     #[doc(hidden)]

@@ -154,7 +154,8 @@ impl<'a> ReferenceWriter<'a> {
             Value::String(text) if !text.is_empty() => format!("`{text}`"),
             value => format!("`{value}`"),
         };
-        facts.push(match explained_default {
+        let is_explained = explained_default.is_none() && description.contains("Default:");
+        let fact = match explained_default {
             _ if is_required => "**Required**".to_owned(),
             None | Some("none") => format!("**Default:** {default}"),
             Some(text)
@@ -165,7 +166,8 @@ impl<'a> ReferenceWriter<'a> {
                 format!("**Default:** {text}")
             }
             Some(text) => format!("**Default:** {default} ({text})"),
-        });
+        };
+        facts.extend(Some(fact).filter(|_| !is_explained));
         if nested.is_none() {
             facts.extend((self.support)(path)?);
         }

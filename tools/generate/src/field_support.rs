@@ -4,6 +4,7 @@
 //! the remaining details. Generation fails for a field that the tables do not cover.
 
 use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ignored_fields::{IGNORED_GATEWAY_FIELDS, IgnoredField, ignored_fields};
 use lifecycle_core::spec::{CLUSTER_FIELDS, Edit, EditEffect, Field, POOLS_FIELDS, Replaces};
 
 use Support::{Other, Supported};
@@ -31,9 +32,9 @@ const VALIDATION_ONLY: Support =
 const CUSTOM_STRATEGY_UNSUPPORTED: Support = Other(
     "Not supported. A control plane must use the `expand_first` or `contract_first` strategy.",
 );
-const IGNORED: Support = Other("This field is ignored, and setting it causes a warning.");
+const IGNORED: Support = Other("Only Palette uses this field. Setting it causes a warning.");
 const IDENTIFIES_POOL: Support = Other(
-    "Identifies the pool. Renaming a pool creates a new pool and removes the old pool's nodes.",
+    "Identifies the pool. Renaming a pool creates a new pool and removes the old pool's nodes, which needs approval.",
 );
 const CONTROL_PLANE_CUSTOM_STRATEGY_PATHS: &str = "/control_plane/rolling_update/custom/max_surge /control_plane/rolling_update/custom/max_unavailable";
 
@@ -96,27 +97,9 @@ const PALETTE: SupportTable = &[
         Other("Not supported. Palette always installs nodes on disk."),
     ),
     (
-        "POOL/machines/spread_by",
-        Other("Ignored. Palette spreads nodes only across zones."),
-    ),
-    (
         "POOL/on_no_spare",
         Other(
             "palette-maas reads this field only when it checks an update before starting it. Palette itself always waits for a spare machine.",
-        ),
-    ),
-    (
-        "POOL/drain_deadline_s POOL/on_drain_deadline",
-        Other("Ignored. Palette uses its own settings to drain nodes."),
-    ),
-    (
-        "POOL/erase",
-        Other("Ignored. MAAS and the Cluster API provider decide whether disks are erased."),
-    ),
-    (
-        "POOL/max_unhealthy",
-        Other(
-            "Ignored. Palette uses its own health checks to decide when to replace unhealthy nodes.",
         ),
     ),
     (
@@ -126,7 +109,6 @@ const PALETTE: SupportTable = &[
         ),
     ),
     ("/workers/*/skip_update", SKIP_UPDATE),
-    ("/addons", Other("Ignored. Use `addon_profiles` instead.")),
     (
         "/cloud_account/maas_url",
         Other("Supported at creation. Changing this field does not change an existing account."),
@@ -204,14 +186,6 @@ const CLUSTER_API: SupportTable = &[
              sets each VM's disk size.",
         ),
     ),
-    (
-        "POOL/machines/spread_by",
-        Other("Ignored. Cluster API spreads nodes only across zones."),
-    ),
-    (
-        "POOL/erase",
-        Other("Ignored. MAAS and the Cluster API provider decide whether disks are erased."),
-    ),
     ("/network/routable_pods", VALIDATION_ONLY),
     (
         "/control_plane/allow_large_control_plane",
@@ -227,38 +201,13 @@ const CLUSTER_API: SupportTable = &[
          /addon_profiles/*/packs/*/presets /addon_profiles/*/packs/*/append /addon_profiles/*/variables",
         Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
     ),
-    (
-        "/namespaces/*/name /namespaces/*/cpu_cores /namespaces/*/memory_mib /namespaces/*/gpu_limit \
-         /role_bindings/*/role /role_bindings/*/role_kind /role_bindings/*/namespace \
-         /role_bindings/*/subjects/*/kind /role_bindings/*/subjects/*/name /role_bindings/*/subjects/*/namespace",
-        Other("Ignored, with a warning. List the Kubernetes manifests in `addons` instead."),
-    ),
-    (
-        "POOL/health_check_override",
-        Other(
-            "Ignored, with a warning. Use `max_unhealthy`, or edit the exported MachineHealthCheck.",
-        ),
-    ),
-    (
-        "/workers/*/kubeadm_override",
-        Other(
-            "Ignored, with a warning. Edit the pool's KubeadmConfigTemplate in the exported manifests.",
-        ),
-    ),
-    (
-        "/time_zone /pause_agent_upgrades /cloud_account/maas_url POOL/annotations",
-        IGNORED,
-    ),
+    ("/cloud_account/maas_url", IGNORED),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \
          /cluster_profile/scope /cluster_profile/secret_variables \
          /cluster_profile/packs/*/values /cluster_profile/packs/*/patch \
          /cluster_profile/packs/*/presets /cluster_profile/packs/*/append /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
-         /network/vip /features/machine_management/schedule /features/machine_management/patch_on_boot \
-         /features/machine_management/reboot_if_required /features/scan_policy/kube_bench/schedule /features/scan_policy/kube_hunter/schedule \
-         /features/scan_policy/sonobuoy/schedule /features/backup_policy/location /features/backup_policy/schedule \
-         /features/backup_policy/prefix /features/backup_policy/ttl_hours /features/backup_policy/namespaces \
-         /features/backup_policy/include_all_disks /features/backup_policy/include_cluster_resources",
+         /network/vip",
         IGNORED,
     ),
 ];
@@ -307,38 +256,48 @@ const GATEWAY: SupportTable<&str> = &[
          `PALETTE_API_KEY`. Changing this field replaces no nodes.",
     ),
     (
-        "/maas/url /maas/api_key /maas/share_with_projects /maas/preferred_subnets",
+        "/maas/api_key",
+        "palette-maas stores this key in the gateway's cloud account during installation. Palette never returns it, \
+         so a later change is not detected.",
+    ),
+    (
+        "/maas/url /maas/share_with_projects /maas/preferred_subnets",
         "palette-maas uses this field to create the gateway's cloud account during installation. Changing this field after \
-         installation has no effect.",
+         installation fails, unless the account has the new value.",
     ),
     (
         "/proxy/http_proxy /proxy/https_proxy /proxy/no_proxy /proxy/user /proxy/password",
         "palette-maas applies this field during installation. If the gateway's cluster profile has no proxy settings, \
          the installation fails before it deploys a machine. \
-         Changing this field after installation has no effect.",
+         Changing this field after installation fails.",
     ),
     (
-        "/palette/user /palette/password /palette/organization /palette/insecure /proxy/ca_certificate \
-         /node_affinity /ubuntu_pro_token /image_registry/name /image_registry/url /image_registry/base_path /image_registry/user \
-         /image_registry/password /image_registry/ca_certificate /image_registry/insecure /image_registry/mirrors",
+        "/palette/user /palette/password /palette/organization /palette/insecure /node_affinity",
         "`palette-maas apply` ignores this field. To use this setting, install the gateway with Palette's own installer.",
     ),
 ];
 
 pub(crate) fn describe_cluster_field(path: &str) -> Result<Vec<String>, String> {
     let field = find_cluster_field(path)?;
-    let support = find_in_table(CLUSTER_API, path)
-        .ok_or_else(|| missing_field_error(path, "CLUSTER_API", THIS_FILE))?;
+    let support = match describe_ignored(ignored_fields(ManagedBy::ClusterApi), path) {
+        Some(text) => text,
+        None => {
+            let support = find_in_table(CLUSTER_API, path);
+            let support =
+                support.ok_or_else(|| missing_field_error(path, "CLUSTER_API", THIS_FILE))?;
+            describe_support(support, field, ManagedBy::ClusterApi)
+        }
+    };
     Ok(vec![
         format!("**Palette:** {}", describe_palette_support(field)?),
-        format!(
-            "**Cluster API:** {}",
-            describe_support(support, field, ManagedBy::ClusterApi)
-        ),
+        format!("**Cluster API:** {support}"),
     ])
 }
 
 pub(crate) fn describe_gateway_field(path: &str) -> Result<Vec<String>, String> {
+    if let Some(text) = describe_ignored(IGNORED_GATEWAY_FIELDS, path) {
+        return Ok(vec![format!("**Palette:** {text}")]);
+    }
     let text = match find_in_table(GATEWAY_AS_CLUSTER, path) {
         // A gateway has only one pool.
         Some(prefix) => describe_palette_support(find_cluster_field(&format!("{prefix}{path}"))?)?
@@ -377,10 +336,24 @@ fn find_cluster_field(path: &str) -> Result<&'static Field, String> {
 }
 
 fn describe_palette_support(field: &Field) -> Result<String, String> {
+    if let Some(text) = describe_ignored(ignored_fields(ManagedBy::Palette), field.path) {
+        return Ok(text);
+    }
     let by_default = (field.edit == Edit::CarriedOut).then_some(Supported(""));
     let support = find_in_table(PALETTE, field.path).or(by_default);
     let support = support.ok_or_else(|| missing_field_error(field.path, "PALETTE", THIS_FILE))?;
     Ok(describe_support(support, field, ManagedBy::Palette))
+}
+
+fn describe_ignored(fields: &[IgnoredField], path: &str) -> Option<String> {
+    let contains_path = |field: &&IgnoredField| {
+        let mut places = ["/control_plane", "/workers/*"].into_iter();
+        places.any(|pool| format!("{path}/").starts_with(&(field.path.replace("POOL", pool) + "/")))
+    };
+    let IgnoredField { reason, remedy, .. } = fields.iter().find(contains_path)?;
+    Some(format!(
+        "`apply` refuses a new value, because {reason}. Instead, {remedy}."
+    ))
 }
 
 fn describe_support(support: Support, field: &Field, back_end: ManagedBy) -> String {

@@ -567,7 +567,8 @@ class ClusterHandle(Handle):
             location_kind: The type of the backup location, such as `s3` or `minio`.
             schedule: The schedule, as a cron expression.
             keep_hours: The retention period of the backups, in hours.
-            include_all_disks: Whether the backup includes persistent volumes.
+            include_all_disks: Whether the backup includes persistent volumes. Default: the existing policy's value, or
+                true.
             cluster_resources: Which cluster-scoped resources the backup includes.
             namespaces: The namespaces to back up. Empty means all namespaces.
             extra: Additional request parameters that this version has no argument for.
@@ -631,7 +632,8 @@ class ClusterHandle(Handle):
             location_kind: The type of the backup location, such as `s3` or `minio`.
             schedule: The schedule, as a cron expression.
             keep_hours: The retention period of the backups, in hours.
-            include_all_disks: Whether the backup includes persistent volumes.
+            include_all_disks: Whether the backup includes persistent volumes. Default: the existing policy's value, or
+                true.
             cluster_resources: Which cluster-scoped resources the backup includes.
             namespaces: The namespaces to back up. Empty means all namespaces.
             extra: Additional request parameters that this version has no argument for.
@@ -2636,7 +2638,8 @@ class AsyncClusterHandle(Handle):
             location_kind: The type of the backup location, such as `s3` or `minio`.
             schedule: The schedule, as a cron expression.
             keep_hours: The retention period of the backups, in hours.
-            include_all_disks: Whether the backup includes persistent volumes.
+            include_all_disks: Whether the backup includes persistent volumes. Default: the existing policy's value, or
+                true.
             cluster_resources: Which cluster-scoped resources the backup includes.
             namespaces: The namespaces to back up. Empty means all namespaces.
             extra: Additional request parameters that this version has no argument for.
@@ -2700,7 +2703,8 @@ class AsyncClusterHandle(Handle):
             location_kind: The type of the backup location, such as `s3` or `minio`.
             schedule: The schedule, as a cron expression.
             keep_hours: The retention period of the backups, in hours.
-            include_all_disks: Whether the backup includes persistent volumes.
+            include_all_disks: Whether the backup includes persistent volumes. Default: the existing policy's value, or
+                true.
             cluster_resources: Which cluster-scoped resources the backup includes.
             namespaces: The namespaces to back up. Empty means all namespaces.
             extra: Additional request parameters that this version has no argument for.

@@ -42,7 +42,7 @@ class BackupPolicy(TypedDict):
     keep_hours: NotRequired[int]
     """The retention period of the backups, in hours."""
     include_all_disks: NotRequired[bool]
-    """Whether the backup includes persistent volumes."""
+    """Whether the backup includes persistent volumes. Default: the existing policy's value, or true."""
     cluster_resources: NotRequired[ClusterResourceMode]
     """Which cluster-scoped resources the backup includes."""
     namespaces: NotRequired[str | Sequence[str]]

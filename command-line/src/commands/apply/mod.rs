@@ -56,12 +56,15 @@ pub(crate) struct ApplyArguments {
     /// Write an HTML report with a timeline of each node to FILE
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
-    /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
+    /// Approve replacing cluster or gateway nodes, and removing a worker pool that has nodes; `--yes` alone does not approve this
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
     #[command(flatten)]
     schedule: ScheduleArgs,
-    /// Start even if Palette's validation fails, or too few machines are free and the cluster must wait. Safety checks still apply
+    /// Also remove the settings and worker pools of a Palette cluster or gateway that no document has set
+    #[arg(long, help_heading = CLUSTER_OPTIONS)]
+    prune: bool,
+    /// Start even if Palette's validation fails, or the free machines are too few or unsuitable. Safety checks still apply
     #[arg(long, help_heading = CLUSTER_OPTIONS)]
     ignore_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
@@ -94,6 +97,7 @@ pub(crate) async fn run(
         let mut dry_run = PlanArguments::new(arguments.files, arguments.backend);
         dry_run.approve_repave = arguments.approve_repave;
         dry_run.max_lost = arguments.max_lost;
+        dry_run.prune = arguments.prune;
         dry_run.schedule = arguments.schedule;
         dry_run.bootstrap = arguments.bootstrap;
         dry_run.ignore_windows = arguments.ignore_windows;
@@ -122,6 +126,7 @@ pub(crate) async fn apply_documents(
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
             .ignore_validation(arguments.ignore_blockers)
+            .prune(arguments.prune)
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
         match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),
@@ -196,6 +201,7 @@ impl ApplyArguments {
                 self.ignore_blockers,
                 OptionScope::AllButPools,
             ),
+            ("--prune", self.prune, OptionScope::AllButPools),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
             self.bootstrap.flag(),
             self.backend.first_given_backend_flag(),

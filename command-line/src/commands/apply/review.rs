@@ -284,7 +284,12 @@ impl<'a> Review<'a> {
             .try_for_each(fail_if_maas_is_needed)?;
 
         let approves_repave = previews.iter().flatten().any(AnyPreview::needs_approval);
-        let prompt = if approves_repave {
+        let replaces_nodes = previews.iter().flatten().any(|preview| {
+            matches!(preview, AnyPreview::ClusterPreview(cluster) if !cluster.replaces.is_empty())
+        });
+        let prompt = if approves_repave && !replaces_nodes {
+            "Apply these changes and approve removing pools?"
+        } else if approves_repave {
             "Apply these changes and approve replacing nodes?"
         } else {
             "Apply these changes?"

@@ -118,21 +118,20 @@ async fn every_mistyped_name_is_blamed_on_the_document() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn empty_value_warns_with_its_real_effect() {
+async fn key_without_a_value_blocks_apply() {
     let shell = Shell::start().await;
-    for (field, effect) in [
-        ("user_data: ", "without user data"),
-        ("erase: ", "not erased"),
-        ("machines: {resource_pool: }", "resource pool \"default\""),
-    ] {
+    for field in ["user_data: ", "erase: ", "machines: {resource_pool: }"] {
         shell.write(
             "pools.yaml",
             &format!("name: lab\npools: [{{name: web, size: 1, image: ubuntu/jammy, {field}}}]"),
         );
-        let output = shell.succeed("check pools.yaml").await;
-        assert!(
-            output.contains("W_EMPTY_VALUE") && output.contains(effect),
-            "{output}"
-        );
+        for command in ["check pools.yaml", "apply pools.yaml --yes"] {
+            let output = shell.fail(command).await;
+            assert!(
+                output.contains("E_EMPTY_VALUE") && output.contains("pools.yaml:2:"),
+                "{output}"
+            );
+        }
+        shell.succeed("plan pools.yaml --from pools.yaml").await;
     }
 }

@@ -712,7 +712,7 @@ fn matches_template(text: &str, template: &str) -> bool {
 
 /// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
 const DRIVER_CODES: [Code; 20] = [
-    Code::BindingKept,
+    Code::UnsentConstraint,
     Code::NoZones,
     Code::NoProgress,
     Code::NotReported,

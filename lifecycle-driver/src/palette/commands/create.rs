@@ -4,13 +4,14 @@ use std::ops::ControlFlow;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, PreviewOptions, Request, admit, preview};
-use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
+use palette_client::{CloudAccount, CloudAccountOptions, Cluster, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
 use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::palette::context::Context;
+use crate::palette::execute::managed_settings::edit_record;
 use crate::palette::execute::profiles::{confirm_records, published_copy};
 use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::Approval;
@@ -18,7 +19,9 @@ use crate::palette::execute::sections::send_agent_upgrades;
 use crate::palette::observe::cluster::{find_cluster, find_gateway};
 use crate::palette::observe::inventory::{PaletteInventory, list_cloud_accounts};
 use crate::palette::plan::cloud_account::{find_mismatch, new_account_credentials};
-use crate::palette::plan::create_request::{cluster_create_options, validate_new_cluster};
+use crate::palette::plan::create_request::{
+    cluster_create_options, names_of_new_cluster, validate_new_cluster,
+};
 use crate::palette::plan::effects::{creation_effect, new_cluster_effect};
 use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::{ProfileComparison, all_value_changes};
@@ -27,6 +30,8 @@ use crate::palette::plan::sections::profile::addon_change;
 use crate::palette::plan::sections::role_bindings::describe_new_grants;
 use crate::palette::plan::update::{blocked_plan_error, locate, new_cluster_planning_input};
 use crate::palette::store::cluster::is_palette_not_found_error;
+use crate::palette::store::managed_settings::{ManagedSettings, RecordEdit};
+use crate::palette::store::ownership::Ownership;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
@@ -399,7 +404,12 @@ async fn send_create_cluster(
     report: &Reporter,
 ) -> Result<String, Error> {
     let name = &document.name;
-    let mut options = cluster_create_options(document, account_uid, inventory);
+    let mut options = cluster_create_options(
+        document,
+        account_uid,
+        inventory,
+        &Ownership::new(None, &context.limits),
+    );
     let profiles = inventory
         .profiles
         .iter()
@@ -426,7 +436,19 @@ async fn send_create_cluster(
         Suggestion::Apply
     ));
 
-    wait_until_readable(context, &uid).await;
+    let created = wait_until_readable(context, &uid).await.unwrap_or_default();
+    let record = ManagedSettings::read(&created.metadata.annotations, &created.metadata.labels);
+    let names = RecordEdit::entering(names_of_new_cluster(
+        document,
+        inventory.profiles.as_ref().ok(),
+    ));
+    edit_record(
+        &context.palette.cluster(&uid),
+        record.as_ref(),
+        &names,
+        report,
+    )
+    .await?;
     // The create request has no field for this setting.
     send_agent_upgrades(
         &context.palette.cluster(&uid),
@@ -434,18 +456,19 @@ async fn send_create_cluster(
     )
     .await?;
     if let Ok(profiles) = &inventory.profiles {
-        confirm_records(&context.palette.cluster(&uid), profiles, report).await?;
+        confirm_records(&context.palette.cluster(&uid), &created, profiles).await?;
     }
     Ok(uid)
 }
 
 /// A new cluster may be unknown to the first reads, which must not count as its deletion. The next read reports errors.
-pub(crate) async fn wait_until_readable(context: &Context, uid: &str) {
+pub(crate) async fn wait_until_readable(context: &Context, uid: &str) -> Option<Box<Cluster>> {
     let cluster = context.palette.cluster(uid);
-    let is_missing =
-        |read: &Result<(), Error>| read.as_ref().is_err_and(is_palette_not_found_error);
-    let read = || async { Box::pin(cluster.get()).await.map(drop) };
-    drop(retry(&context.clock, &context.watch, None, is_missing, read).await);
+    let is_missing = |read: &Result<_, Error>| read.as_ref().is_err_and(is_palette_not_found_error);
+    let read = || async { Box::pin(cluster.get()).await.map(Box::new) };
+    retry(&context.clock, &context.watch, None, is_missing, read)
+        .await
+        .ok()
 }
 
 /// Returns the UID from a create response. If the response was lost, searches for the resource by name.

@@ -1,15 +1,15 @@
 //! Read-only queries about an existing cluster: its document, status and kubeconfig.
 
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::spec::tree::Positions;
-use palette_client::{ClusterProfileTemplate, Kubeconfig, NodePool};
+use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
+use lifecycle_core::spec::{ClusterDocument, Features};
+use palette_client::{ClusterProfileTemplate, Kubeconfig, MASK, NodePool};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::expressible::without_invalid_settings;
 use super::profile_export::{Overrides, export_profiles, omitted_manifests};
-use crate::document::cluster_of;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::collections::{fetch_namespaces, fetch_role_bindings};
@@ -24,12 +24,12 @@ use crate::palette::plan::sections::cluster_settings::read_pod_and_service_cidrs
 use crate::palette::plan::sections::current_cluster_as_document;
 use crate::palette::plan::sections::namespaces::export_namespaces;
 use crate::palette::plan::sections::role_bindings::export_role_bindings;
-use crate::palette::plan::sections::schedules::schedules_to_document;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::node_pool_spec::build_skeleton_pool;
 use crate::palette::store::node_pool_spec::settings_without_field;
+use crate::palette::store::ownership::Ownership;
 use crate::palette::store::profiles::ObservedProfiles;
-use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE};
+use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_override_path};
 use crate::{Problem, Status};
 
 pub(crate) async fn export_document(
@@ -54,6 +54,7 @@ pub(crate) async fn export_document(
     let sources = DiffSources {
         stored: &stored,
         details: &details,
+        ownership: &Ownership::default(),
         gateways: &gateways,
         profiles: &ObservedProfiles::default(),
         locations: &[],
@@ -63,7 +64,7 @@ pub(crate) async fn export_document(
     let mut document =
         current_cluster_as_document(&sources, &build_skeleton_document(&stored, attached)?);
     document.description = document.description.filter(|text| !text.is_empty());
-    document.network = read_pod_and_service_cidrs(&stored, &[]);
+    document.network = read_pod_and_service_cidrs(&stored);
 
     let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
     let mut warnings = export_profiles(&profiles, overrides, &mut document);
@@ -71,11 +72,20 @@ pub(crate) async fn export_document(
     for profile in &profiles {
         warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
     }
-    remove_overrides(&mut document, "has a credential", |text| {
-        !pack_values::split_credentials(text).1.is_empty()
+    // A mask keeps the override managed. Its omission would remove it.
+    let is_managed = |pool: &str, field: &str| {
+        stored
+            .managed
+            .iter()
+            .any(|record| record.contains(&format!("pools/{pool}/{field}")))
+    };
+    hide_overrides(&mut document, "has a credential", |pool, field, text| {
+        let has_credential = !pack_values::split_credentials(text).1.is_empty();
+        has_credential.then(|| is_managed(pool, field).then(|| MASK.to_owned()))
     });
     let overridden = document.workers.iter();
-    let overridden = overridden.filter(|pool| pool.kubeadm_override.is_some());
+    let overridden =
+        overridden.filter(|pool| pool.kubeadm_override.iter().any(|text| text != MASK));
     warnings.extend(overridden.map(|pool| {
         format!(
             "the document includes `{KUBEADM_OVERRIDE}` of pool \"{}\"; check its commands and files for credentials",
@@ -86,9 +96,7 @@ pub(crate) async fn export_document(
         warn(&warning);
     }
 
-    let mut fields = serde_json::to_value(&document).unwrap_or_default();
-    fields["features"] = remove_empty_values(schedules_to_document(&sources));
-    Ok(cluster_of(&fields, &Positions::default())?)
+    Ok(without_invalid_settings(json!(document))?)
 }
 
 /// Adds the settings that Palette keeps if a document omits them. Returns warnings about unreadable ones, which are
@@ -132,8 +140,8 @@ pub(crate) async fn export_cluster_api_document(
         ));
     }
 
-    document.pause_agent_upgrades = None;
-    remove_overrides(&mut document, "only Palette supports", |_| true);
+    remove_palette_settings(&mut document);
+    hide_overrides(&mut document, "only Palette supports", |_, _, _| Some(None));
 
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let stored = fetch_cluster(&scoped, &found.uid).await?;
@@ -153,12 +161,41 @@ pub(crate) async fn export_cluster_api_document(
     Ok(document)
 }
 
-fn remove_overrides(document: &mut ClusterDocument, reason: &str, is_removed: fn(&str) -> bool) {
+fn remove_palette_settings(document: &mut ClusterDocument) {
+    let ignored = ignored_cluster_values(document, ManagedBy::ClusterApi);
+    for value in ignored
+        .iter()
+        .filter(|value| !is_override_path(&value.pointer))
+    {
+        warn(&format!(
+            "the document omits `{}`: {}",
+            &value.pointer[1..],
+            value.reason
+        ));
+    }
+
+    document.features = Features::default();
+    (document.namespaces, document.role_bindings) = (None, None);
+    (document.pause_agent_upgrades, document.time_zone) = (None, None);
+    document.control_plane.annotations = None;
+    for pool in &mut document.workers {
+        pool.annotations = None;
+    }
+}
+
+/// `hide` gets the names of the pool and the field, and the text. For an override to hide, it returns the new value.
+fn hide_overrides(
+    document: &mut ClusterDocument,
+    reason: &str,
+    hide: impl Fn(&str, &str, &str) -> Option<Option<String>>,
+) {
     let remove = |pool: &str, field: &str, text: &mut Option<String>| {
-        if text.take_if(|text| is_removed(text)).is_some() {
+        if let Some(hidden) = text.as_ref().and_then(|text| hide(pool, field, text)) {
+            let verb = if hidden.is_some() { "masks" } else { "omits" };
             warn(&format!(
-                "the document omits `{field}` of pool \"{pool}\", which {reason}"
+                "the document {verb} `{field}` of pool \"{pool}\", which {reason}"
             ));
+            *text = hidden;
         }
     };
 
@@ -280,30 +317,8 @@ fn build_skeleton_document(
         "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),
         "cloud_account": {"name": stored.account.name, "gateway": "gateway"},
-        "control_plane": control_plane.first().map(pool), "workers": workers.iter().map(pool).collect::<Vec<_>>(),
-    });
-    Ok(cluster_of(&fields, &Positions::default())?)
-}
-
-pub(crate) fn remove_empty_values(value: Value) -> Value {
-    match value {
-        Value::Object(fields) => {
-            let fields = fields
-                .into_iter()
-                .map(|(name, field)| (name, remove_empty_values(field)));
-            let fields: serde_json::Map<_, _> =
-                fields.filter(|(_, field)| !field.is_null()).collect();
-            if fields.is_empty() {
-                Value::Null
-            } else {
-                Value::Object(fields)
-            }
-        }
-        Value::String(text) if text.is_empty() => Value::Null,
-        Value::Array(items) if items.is_empty() => Value::Null,
-        Value::Bool(false) => Value::Null,
-        other => other,
-    }
+        "control_plane": control_plane.first().map(pool), "workers": workers.iter().map(pool).collect::<Vec<_>>(), });
+    Ok(without_invalid_settings(fields)?)
 }
 
 /// An incomplete document is an error, because applying it would remove the missing settings from the cluster.

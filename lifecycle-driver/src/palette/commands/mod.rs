@@ -3,6 +3,7 @@
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod describe;
+mod expressible;
 pub(crate) mod follow;
 pub(crate) mod list;
 pub(crate) mod preflight;

@@ -1,7 +1,8 @@
 //! Preflight checks for creating a cluster through Palette.
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Subnet};
+use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
+use lifecycle_core::{Code, ManagedBy, Subnet};
 use palette_client::{Pack, PackLayer};
 use sdk_transport::{Error, Suggestion, message};
 
@@ -18,9 +19,11 @@ use crate::palette::observe::settings::observe_profiles;
 use crate::palette::optional_routes::not_reported;
 use crate::palette::plan::cloud_account::check_cloud_account;
 use crate::palette::plan::create_request::validate_new_cluster;
+use crate::palette::plan::diff::ChangeSet;
 use crate::palette::plan::maintenance::warn_if_maintenance_machines_allocatable;
 use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::ProfileComparison;
+use crate::palette::plan::profiles::duplicates::check_duplicate_packs;
 use crate::palette::plan::profiles::ranges::check_range_overlaps;
 use crate::palette::plan::sections::cluster_settings::{check_managed_by_palette, check_tag_keys};
 use crate::palette::plan::sections::node_pools::ignored_field_warnings;
@@ -33,6 +36,7 @@ use crate::palette::store::packs::{
     ubuntu_release_of_image,
 };
 use crate::preflight::capacity::check_machines;
+use crate::preflight::ignored_fields::{refuse_ignored_values, replace_warnings};
 use crate::preflight::network::check_network;
 use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, resources,
@@ -78,11 +82,15 @@ pub(crate) async fn run_preflight_checks(
     let exists = palette
         .as_ref()
         .is_ok_and(|palette| matches!(palette.cluster, Ok(Some(_))));
-    let mut own = check_cluster_document(document);
+    let mut own = check_cluster_document((document, positions).into());
     // The plan of an existing cluster warns only about the settings that change.
     if !exists {
         own.problems.extend(name_warning(document));
         own.problems.extend(setting_warnings(document, None));
+        if !context.limits.follows_first_release() {
+            let ignored = ignored_cluster_values(document, ManagedBy::Palette);
+            replace_warnings(&mut own.problems, refuse_ignored_values(&ignored, None));
+        }
         own = Check::new(own.name, own.summary, own.problems);
     }
     let mut checks = vec![own];
@@ -196,12 +204,14 @@ async fn check_placement_without_maas(
     Some(Check::new(CheckName::Placement, summary, problems))
 }
 
-fn check_cluster_document(document: &ClusterDocument) -> Check {
+fn check_cluster_document(source: DocumentRef<'_>) -> Check {
+    let document = source.document;
     let problems: Vec<Problem> = check_cluster(document)
         .into_iter()
         // `check_network` validates the addresses again, with the subnets from MAAS.
         .filter(|finding| !is_ip_address_error_code(finding.code))
         .map(Problem::from)
+        .chain(source.empty_value_errors())
         .chain(check_tag_keys(document))
         .chain(ignored_field_warnings(document))
         .chain(check_managed_by_palette(document.managed_by))
@@ -236,7 +246,7 @@ async fn run_palette_checks(
         },
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
-        check_profiles(document, inventory, subnets),
+        check_profiles(context, document, inventory, subnets),
         check_cluster_name(document, inventory),
         check_backup_location(document, inventory),
     ];
@@ -258,6 +268,7 @@ async fn run_palette_checks(
 }
 
 fn check_profiles(
+    context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
     subnets: &[Subnet],
@@ -272,6 +283,11 @@ fn check_profiles(
     };
 
     let mut problems = profiles.missing.clone();
+    // The plan of an existing cluster knows which profiles are detached.
+    if matches!(inventory.cluster, Ok(None)) {
+        let duplicates = check_duplicate_packs(profiles, &ChangeSet::default()).into_iter();
+        problems.extend(duplicates.map(|problem| context.overridable(problem)));
+    }
     let mut summaries = Vec::new();
     for resolved in &profiles.resolved {
         let profile = &resolved.profile;

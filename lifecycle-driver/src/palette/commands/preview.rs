@@ -15,14 +15,12 @@ use crate::palette::observe::watch::failed_packs_error;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
 use crate::palette::plan::goal::{UpdateGoal, awaited_packs, awaited_profiles};
+use crate::palette::plan::omitted::list_kept;
 use crate::palette::plan::proposal::ProposedUpdate;
-use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
+use crate::palette::plan::sections::cluster_settings::reject_unusable_document;
 use crate::palette::plan::update::{blockers_with_source_positions, build_update_plan};
 use crate::palette::plan::usage::describe_usage;
-use crate::palette::store::cluster::{ClusterState, StoredCluster};
-use crate::palette::store::gateway_cluster::is_gateway_cluster;
-use crate::palette::store::node_pool_spec::has_kept_value;
-use crate::plan::kept_fields::KeptField;
+use crate::palette::store::cluster::ClusterState;
 use crate::plan::preview::workload_downtime_s;
 use crate::remaining::WorkKind;
 use crate::remaining::text::unfinished_upgrade_warnings;
@@ -35,7 +33,7 @@ pub(crate) fn assess_apply<'a>(
 ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
     Box::pin(async move {
         let name = source.name();
-        if let Err(error) = reject_other_back_end(source) {
+        if let Err(error) = reject_unusable_document(source) {
             return Ok(Assessment::rejected(name, error));
         }
 
@@ -65,6 +63,7 @@ pub(crate) async fn assess_existing_cluster(
         changes: proposed.diff.changes.to_changes(),
         unfinished: find_unfinished(&proposed.diff, source.document),
         remaining: proposed.diff.earlier_work(),
+        not_managed: list_kept(&proposed.diff.changes.omissions.kept),
         ..ClusterPreview::empty(source.name())
     };
     if proposed.is_rejected() {
@@ -111,15 +110,13 @@ pub(crate) async fn assess_existing_cluster(
         .warnings
         .extend(unfinished_upgrade_warnings(&result.remaining));
     result.warnings.extend(shortages);
-    result
-        .warnings
-        .extend(kept_field_warnings(source, &diff.stored));
+
     let failed_packs = failed_packs_error(source.name(), &diff.status);
     result
         .warnings
         .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
     result.without_workers_s = workload_downtime_s(
-        source.document,
+        &diff.document,
         &result.plan,
         diff.world.policy.max_pools_rolling,
     );
@@ -141,29 +138,6 @@ pub(crate) async fn assess_existing_cluster(
         preview.agreement = None;
     }
     Ok(assessed)
-}
-
-/// The comparison of the role bindings has its own warning, which names the roles.
-fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<Problem> {
-    let settings = &stored.settings;
-    let has_value =
-        |field: &&KeptField<'_>| match (field.key, field.pool.and_then(|pool| stored.pool(pool))) {
-            _ if is_gateway_cluster(source.document) => false,
-            ("time_zone", _) => !settings.timezone.is_empty(),
-            ("namespaces", _) => settings
-                .resources
-                .iter()
-                .any(|resources| !resources.namespaces.is_empty()),
-            (key, Some(pool)) => has_kept_value(pool, key),
-            ("pause_agent_upgrades", _) => stored.are_agent_upgrades_paused,
-            _ => false,
-        };
-    let fields = KeptField::omitted_by(source.document);
-    fields
-        .iter()
-        .filter(has_value)
-        .map(|field| field.to_warning().with_position(source.positions))
-        .collect()
 }
 
 fn find_unfinished(diff: &ClusterDiff, document: &ClusterDocument) -> Option<Unfinished> {

@@ -112,7 +112,16 @@ fn export_profile(
                 variable.name.clone(),
                 SecretVariable::new(env).version(version),
             );
-        } else if variable.is_overridden() && (variable.is_secret || secret.is_some()) {
+        } else if variable.is_overridden() && secret.is_some() {
+            // A mask keeps the variable managed. Its omission would reset it.
+            exported
+                .variables
+                .insert(variable.name.clone(), MASK.to_owned());
+            warnings.push(format!(
+                "the document masks secret variable \"{}\" of profile \"{name}\"",
+                variable.name
+            ));
+        } else if variable.is_overridden() && variable.is_secret {
             warnings.push(format!(
                 "the document omits secret variable \"{}\" of profile \"{name}\"",
                 variable.name

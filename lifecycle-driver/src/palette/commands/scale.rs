@@ -25,7 +25,6 @@ use crate::palette::plan::goal::awaited_without_document;
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
-use crate::palette::plan::validation::overridable;
 use crate::palette::plan::vendor_limits::empty_pool_warning;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
@@ -227,7 +226,7 @@ impl Resize {
             let key = Box::pin(check_account_key(context, &self.stored.account)).await;
             match key.map(|problem| problem.with_path("")) {
                 Some(problem) if problem.is_error() => {
-                    proposal.blockers.push(overridable(context, problem));
+                    proposal.blockers.push(context.overridable(problem));
                 }
                 warning => preview.warnings.extend(warning),
             }

@@ -17,14 +17,13 @@ use crate::palette::execute::rollout_record::finish_rollout;
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
 use crate::palette::observe::project::find_cluster_and_project;
-use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::requests::profile_options;
 use crate::palette::plan::proposal::ProposedUpdate;
-use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
+use crate::palette::plan::sections::cluster_settings::reject_unusable_document;
 use crate::palette::plan::update::{PlannedChanges, build_bound_plan};
 use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile};
@@ -124,7 +123,7 @@ async fn run_update(
         if diff.stored.rollout.is_unfinished() {
             reconciler.watch.poll(None).await?;
         }
-        let mut warnings = end_records(&reconciler.watch, &diff, has_approval, report).await;
+        let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
         warnings.extend(concurrent_change_warning(name, &diff.changes.left));
         return Ok(done(diff.status, warnings));
     }
@@ -133,7 +132,7 @@ async fn run_update(
     report.set_eta(preview.plan.duration_p50_s);
     reconciler.run(report).await?;
 
-    let mut warnings = end_records(&reconciler.watch, &diff, has_approval, report).await;
+    let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
     warnings.extend(reconciler.concurrent_change);
     reconciler.watch.fail_if_packs_failed()?;
 
@@ -153,11 +152,16 @@ async fn run_update(
 
 /// Removes what a finished update has recorded on the cluster. Returns the warnings about what it could not verify.
 async fn end_records(
-    watch: &ClusterWatch<'_>,
+    reconciler: &UpdateReconciler<'_>,
     diff: &ClusterDiff,
     has_approval: bool,
     report: &Reporter,
 ) -> Vec<Problem> {
+    let watch = &reconciler.watch;
+    reconciler
+        .managed
+        .finish(&watch.cluster_handle(), report)
+        .await;
     let unreleased = finish_pool_removal(watch, diff, report).await;
     if has_approval {
         clear_approval(watch.context, &watch.uid, report).await;
@@ -196,7 +200,7 @@ async fn resolve_cluster_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ResolvedProfile>, Error> {
-    let profiles = resolve_profiles(context, document, Vec::new()).await?;
+    let profiles = resolve_profiles(context, document, Vec::new(), None).await?;
     match profiles.missing.first() {
         Some(it) => {
             Err(Error::new(ErrorKind::NotFound, it.message.clone()).with_hint(it.hint.clone()))
@@ -217,7 +221,7 @@ pub(crate) fn start_apply(
         Supervisor::new("apply", &document.name, &context.clock).limited_by(&context.watch);
     Operation::start(supervisor, |report| async move {
         let source = DocumentRef::from((&document, &positions));
-        reject_other_back_end(source)?;
+        reject_unusable_document(source)?;
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {
             Some(found) => apply_as_update(&context, source, found, consent, &report).await?,

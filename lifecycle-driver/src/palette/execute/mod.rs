@@ -2,6 +2,7 @@
 
 mod failed_checks;
 pub(crate) mod guarded_requests;
+pub(crate) mod managed_settings;
 pub(crate) mod node_pools;
 pub(crate) mod pool_removal;
 pub(crate) mod profiles;

@@ -4,8 +4,8 @@ use std::ops::ControlFlow;
 
 use lifecycle_core::Millis;
 use palette_client::{
-    ApplyAction, ClusterHandle, ClusterProfile, ClusterProfileTemplate, ProfileValuesOptions,
-    ProfilesOptions,
+    ApplyAction, Cluster, ClusterHandle, ClusterProfile, ClusterProfileTemplate,
+    ProfileValuesOptions, ProfilesOptions,
 };
 use sdk_transport::{Error, ErrorKind};
 
@@ -13,17 +13,19 @@ use super::sender::UpdateSender;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::plan::diff::ReplacedNodes;
 use crate::palette::plan::profiles::compare::ProfileComparison;
+use crate::palette::plan::profiles::duplicates::profiles_of_request;
 use crate::palette::plan::profiles::requests::{
     profile_options_with_manifests, record_after_update, record_before_update,
     record_during_update, variable_values,
 };
 use crate::palette::store::cluster::{ClusterState, cluster_to_status};
+use crate::palette::store::password_digest::digest_masked_packs;
 use crate::palette::store::profile_annotation::{ProfileRecord, store_applied_profile};
 use crate::palette::store::profiles::{
     ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key,
 };
 use crate::problem::none_if_not_found;
-use crate::reconcile::{Awaited, Reporter, Wait, poll_until, without_timeout};
+use crate::reconcile::{Awaited, Wait, poll_until, without_timeout};
 
 /// Palette may take this long after a profile change to request a repave.
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
@@ -38,26 +40,104 @@ pub(crate) fn published_copy(profile: &ClusterProfile) -> ClusterProfileTemplate
 /// Checks that a new cluster has the records of its create request, and stores those that Palette has dropped.
 pub(crate) async fn confirm_records(
     cluster: &ClusterHandle,
+    created: &Cluster,
     profiles: &ObservedProfiles,
-    report: &Reporter,
 ) -> Result<(), Error> {
     for resolved in &profiles.resolved {
-        let record = record_after_update(resolved);
-        if record != ProfileRecord::default() {
-            store_applied_profile(cluster, &profile_key(&resolved.profile), record, report).await?;
-        }
+        store_final_record(
+            cluster,
+            Some(created),
+            resolved,
+            &ProfileComparison::new(resolved).update,
+        )
+        .await?;
     }
     Ok(())
 }
 
-/// Makes the profile at `path` in the document match its entry.
-pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Result<(), Error> {
-    let Some(resolved) = sender.diff.profiles.at(path) else {
+/// Records what a profile has received. Only the `updated` cluster shows which packs have passwords that Palette masks.
+async fn store_final_record(
+    cluster: &ClusterHandle,
+    updated: Option<&Cluster>,
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> Result<(), Error> {
+    let before = record_before_update(resolved);
+    let mut after = record_after_update(resolved, update);
+    if let Some(Cluster { metadata, spec, .. }) = updated {
+        for copy in spec
+            .profiles
+            .iter()
+            .filter(|copy| copy.uid == resolved.uid())
+        {
+            after.add_password_digests(&digest_masked_packs(
+                &resolved.entry.desired,
+                &resolved.named_packs,
+                &metadata.uid,
+                copy,
+            ));
+        }
+    }
+    if before.secrets.is_empty() && after.secrets.is_empty() {
         return Ok(());
-    };
+    }
 
-    let comparison = ProfileComparison::new(resolved);
-    let update = &comparison.update;
+    let key = profile_key(&resolved.profile);
+    store_applied_profile(cluster, &key, &before, &after).await?;
+    let replaced = resolved
+        .attached
+        .as_ref()
+        .map(|attached| profile_key(&attached.source));
+    if let Some(replaced) = replaced.filter(|replaced| *replaced != key) {
+        store_applied_profile(cluster, &replaced, &before, &ProfileRecord::default()).await?;
+    }
+    Ok(())
+}
+
+/// Makes the profile at `path` in the document match its entry, together with the profiles that give up a pack to it.
+pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Result<(), Error> {
+    let mut group = Vec::new();
+    for resolved in profiles_of_request(&sender.diff.profiles, path) {
+        let comparison = ProfileComparison::new(resolved);
+        announce_profile(sender, resolved, &comparison.update).await?;
+        group.push((resolved, comparison));
+    }
+
+    let cluster = sender.cluster();
+    let mut updated = None;
+    if group
+        .iter()
+        .any(|(_, comparison)| comparison.update.needs_profile_request)
+    {
+        send_profiles(sender, &group).await?;
+        let replaces_nodes = group.iter().any(|(_, comparison)| {
+            comparison
+                .replaced_by_variables()
+                .max(comparison.replaced_by_packs.clone())
+                != ReplacedNodes::Nothing
+        });
+        wait_until_agent_has_profile(sender, replaces_nodes).await?;
+        if group
+            .iter()
+            .any(|(resolved, _)| !resolved.named_packs.is_empty())
+        {
+            updated = Some(Box::new(Box::pin(cluster.get()).await?));
+        }
+    }
+
+    for (resolved, comparison) in &group {
+        send_variables(sender, resolved, &comparison.update).await?;
+        store_final_record(&cluster, updated.as_deref(), resolved, &comparison.update).await?;
+    }
+    Ok(())
+}
+
+/// Reports the step, and marks the secrets that it sends as unconfirmed.
+async fn announce_profile(
+    sender: &UpdateSender<'_>,
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> Result<(), Error> {
     let profile = &resolved.profile;
     let name = &profile.metadata.name;
     let version = &profile.spec.version;
@@ -71,30 +151,22 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         .announce_step(format!("{} (cluster): {step}", sender.document.name))
         .await?;
 
-    let cluster = sender.cluster();
-    let key = profile_key(profile);
     let before = record_before_update(resolved);
-    let after = record_after_update(resolved);
-    let has_record = before != after || after != ProfileRecord::default();
-    if has_record {
-        store_applied_profile(
-            &cluster,
-            &key,
-            record_during_update(&before, &after),
-            sender.report,
-        )
-        .await?;
+    let during = record_during_update(&before, &record_after_update(resolved, update));
+    if during.secrets.is_empty() {
+        return Ok(());
     }
+    store_applied_profile(&sender.cluster(), &profile_key(profile), &before, &during).await
+}
 
+async fn send_variables(
+    sender: &UpdateSender<'_>,
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> Result<(), Error> {
     let mut variables = variable_values(resolved, update);
     variables.retain(|variable| update.changed_variables.contains(&variable.name));
     if update.needs_profile_request {
-        send_profile(sender, resolved, update).await?;
-        let replaces = comparison
-            .replaced_by_variables()
-            .max(comparison.replaced_by_packs.clone());
-        wait_until_agent_has_profile(sender, replaces != ReplacedNodes::Nothing).await?;
-
         // The Terraform provider repeats the variables here. The next comparison does so if needed, except for secrets.
         let definitions = resolved.definitions.as_deref().unwrap_or_default();
         let is_immutable = |name: &str| {
@@ -106,57 +178,53 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
             resolved.secrets.contains_key(&variable.name) && !is_immutable(&variable.name)
         });
     }
-
-    if !variables.is_empty() {
-        let values = ProfileValuesOptions::new()
-            .profile_uid(resolved.uid())
-            .variables(variables);
-        sender.permit.update_variables(&cluster, &[values]).await?;
+    if variables.is_empty() {
+        return Ok(());
     }
 
-    if has_record {
-        store_applied_profile(&cluster, &key, after, sender.report).await?;
-        if let Some(replaced) = resolved
-            .attached
-            .as_ref()
-            .map(|attached| profile_key(&attached.source))
-            .filter(|replaced| *replaced != key)
-        {
-            store_applied_profile(&cluster, &replaced, ProfileRecord::default(), sender.report)
-                .await?;
-        }
-    }
-
-    Ok(())
+    let values = ProfileValuesOptions::new()
+        .profile_uid(resolved.uid())
+        .variables(variables);
+    sender
+        .permit
+        .update_variables(&sender.cluster(), &[values])
+        .await
 }
 
-async fn send_profile(
+async fn send_profiles(
     sender: &UpdateSender<'_>,
-    resolved: &ResolvedProfile,
-    update: &ProfileUpdate,
+    group: &[(&ResolvedProfile, ProfileComparison<'_>)],
 ) -> Result<(), Error> {
     let context = sender.context;
     let diff = sender.diff;
-    let profile =
-        profile_options_with_manifests(&context.palette, diff.uid(), resolved, update).await?;
-    let replaced = resolved
-        .attached
-        .as_ref()
-        .map(|attached| &attached.copy.uid);
+    let mut options = ProfilesOptions::default().apply(ApplyAction::Now);
+    let mut replaced = Vec::new();
+    let mut copies = Vec::new();
+    for (resolved, comparison) in group {
+        let profile = profile_options_with_manifests(
+            &context.palette,
+            diff.uid(),
+            resolved,
+            &comparison.update,
+        );
+        options.profiles.push(profile.await?);
+        replaced.extend(
+            resolved
+                .attached
+                .as_ref()
+                .map(|attached| &attached.copy.uid),
+        );
+        copies.push(published_copy(&resolved.profile));
+    }
+
     // Resolving the cluster's notifications would dismiss the pending updates of its other profiles.
     let others_are_current = diff
         .profiles
         .attached()
-        .all(|attached| !attached.has_pending_update || Some(&attached.copy.uid) == replaced);
+        .all(|attached| !attached.has_pending_update || replaced.contains(&&attached.copy.uid));
+    let options = options.resolve_notification(!replaced.is_empty() && others_are_current);
+    sender.cluster().store_baselines(&copies).await?;
 
-    sender
-        .cluster()
-        .store_baselines(&[published_copy(&resolved.profile)])
-        .await?;
-
-    let options = ProfilesOptions::new(profile)
-        .apply(ApplyAction::Now)
-        .resolve_notification(replaced.is_some() && others_are_current);
     match sender
         .permit
         .update_profiles(&sender.cluster(), &options)
@@ -164,11 +232,17 @@ async fn send_profile(
     {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let stored = fetch_cluster(context, diff.uid()).await?;
-            if stored
-                .profiles
+            let has_profile = |copy: &ClusterProfileTemplate| {
+                stored
+                    .profiles
+                    .iter()
+                    .any(|profile| profile.uid == copy.uid)
+            };
+            // No read shows whether a password has arrived.
+            let sends_password = group
                 .iter()
-                .any(|profile| profile.uid == resolved.uid())
-            {
+                .any(|(resolved, _)| !resolved.password_digests.is_empty());
+            if copies.iter().all(has_profile) && !sends_password {
                 return Ok(());
             }
             Err(error
@@ -179,27 +253,22 @@ async fn send_profile(
     }
 }
 
-/// Detaches the add-on profile with this key if it is still attached, and removes its record.
+/// Detaches the add-on profile with this key, and removes the record of its secrets.
 pub(crate) async fn detach_profile(sender: &UpdateSender<'_>, key: &str) -> Result<(), Error> {
+    let mut unlisted = sender.diff.profiles.unlisted.iter();
+    let Some(profile) = unlisted.find(|profile| profile_key(&profile.source) == key) else {
+        return Ok(());
+    };
+
+    let step = format!(
+        "{} (cluster): detaching add-on profile {}",
+        sender.document.name, profile.copy.name
+    );
+    sender.announce_step(step).await?;
     let cluster = sender.cluster();
-    let unlisted = &sender.diff.profiles.unlisted;
-    if let Some(profile) = unlisted
-        .iter()
-        .find(|profile| profile_key(&profile.source) == key)
-    {
-        let step = format!(
-            "{} (cluster): detaching add-on profile {}",
-            sender.document.name, profile.copy.name
-        );
-        sender.announce_step(step).await?;
-        none_if_not_found(
-            sender
-                .permit
-                .remove_profiles(&cluster, std::slice::from_ref(&profile.copy.uid))
-                .await,
-        )?;
-    }
-    store_applied_profile(&cluster, key, ProfileRecord::default(), sender.report).await
+    let uids = std::slice::from_ref(&profile.copy.uid);
+    none_if_not_found(sender.permit.remove_profiles(&cluster, uids).await)?;
+    store_applied_profile(&cluster, key, &profile.applied, &ProfileRecord::default()).await
 }
 
 /// Waits until the cluster's agent has the change and Palette has requested any repave. Until then the cluster appears

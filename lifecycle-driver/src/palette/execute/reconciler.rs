@@ -9,6 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
 
 use super::failed_checks::FailedChecks;
+use super::managed_settings::RecordTracker;
 use super::pool_removal::delete_removed_pools;
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
@@ -25,6 +26,7 @@ use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::{ChangeStep, ClusterDiff, PendingRepave, UpdateRequest};
 use crate::palette::plan::goal::{UpdateGoal, awaited_packs, awaited_profiles};
 use crate::palette::plan::observation::settings_match;
+use crate::palette::plan::profiles::duplicates::profiles_of_request;
 use crate::palette::plan::proposal::locate_protections;
 use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
 use crate::palette::plan::rollout_record::{record_for_pending_repave, record_for_steps};
@@ -63,6 +65,7 @@ pub(crate) struct UpdateReconciler<'a> {
     pub(crate) approval: Approval,
     losses: ClusterLosses,
     pub(crate) binding: UpdateBinding,
+    pub(crate) managed: RecordTracker,
     /// Describes what other clients have changed, as of the last comparison.
     pub(crate) concurrent_change: Option<Problem>,
     /// The removed pools that Palette has stopped listing.
@@ -144,6 +147,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             approval,
             binding,
+            managed: RecordTracker::new(diff),
             profiles: awaited_profiles(document, Some(&diff.stored)),
             losses: ClusterLosses::new(limit, planned, in_use, pools),
             unchanged_pools: if diff.resumes_approved_repave() {
@@ -210,6 +214,7 @@ impl<'a> UpdateReconciler<'a> {
             recorder: FiguresRecorder::new(source.name(), status),
             losses: ClusterLosses::default(),
             binding: UpdateBinding::for_creation(),
+            managed: RecordTracker::default(),
             concurrent_change: None,
             gone_pools: BTreeSet::new(),
             unchanged_pools: BTreeSet::new(),
@@ -307,17 +312,6 @@ impl<'a> UpdateReconciler<'a> {
                 || self.is_request_already_sent(&step.request, diff)
         });
         let drifted = sent.into_iter().map(|step| step.change.clone());
-        // The record of a detached profile stays if Palette ignores our annotation, which is no conflict.
-        let drifted = drifted.filter(|change| {
-            !matches!(
-                change,
-                Change::AddonProfile {
-                    from: None,
-                    to: None,
-                    ..
-                }
-            )
-        });
         (!new.is_empty(), drifted.collect())
     }
 
@@ -502,6 +496,7 @@ impl<'a> UpdateReconciler<'a> {
         }
         self.goal.set_expected_changes(current);
         self.record_changed_pools(current);
+        self.managed.record_request(current);
         self.watch
             .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
         self.has_sent_changes = true;
@@ -554,7 +549,13 @@ impl<'a> UpdateReconciler<'a> {
             step.request != UpdateRequest::RemovePool
                 && !self.is_request_already_sent(&step.request, diff)
         });
-        let profile = steps.iter().position(|step| step.request.changes_profile());
+        let profile = steps.iter().position(|step| match &step.request {
+            // Its request includes the steps of the profiles that give up a pack.
+            UpdateRequest::AddonProfile(path) => {
+                profiles_of_request(&diff.profiles, path).len() > 1
+            }
+            request => request.changes_profile(),
+        });
         steps.truncate(profile.map_or(usize::MAX, |index| index + 1));
         steps
     }
@@ -576,7 +577,8 @@ impl<'a> UpdateReconciler<'a> {
     {
         UpdateSender {
             context: self.context,
-            document: self.source.document,
+            document: &diff.document,
+            names: Mutex::new(Some(diff.changes.omissions.edit_before_write())),
             diff,
             report,
             permit: self.permit,
@@ -685,6 +687,7 @@ impl Reconciler for UpdateReconciler<'_> {
         if let Some(plan) = &observation.plan {
             let diff = &plan.diff;
             self.record_other_changes(diff, report);
+            self.managed.observe(diff);
             self.profiles = awaited_profiles(self.source.document, Some(&diff.stored));
             self.watch.update_settings(&diff.stored);
             observation

@@ -29,11 +29,12 @@ impl Approval {
     pub(crate) fn new(diff: &ClusterDiff, requested: Consent) -> Self {
         Self {
             consent: Consent {
-                approves_repave: requested.approves_repave || diff.resumes_approved_repave(),
+                approves_repave: requested.approves_repave
+                    || (diff.resumes_approved_repave() && repave_of(diff).is_approved_earlier),
                 ..requested
             },
             requested,
-            replacement: diff.pools_needing_approval(),
+            replacement: diff.approval_targets(),
             nodes: diff.effect.replaced_nodes(),
         }
     }
@@ -53,7 +54,7 @@ impl Approval {
         }
     }
 
-    /// Returns whether the run replaces nodes, and therefore keeps its approval in a cluster annotation.
+    /// Returns whether the run replaces nodes or removes a pool, and therefore keeps its approval in a cluster annotation.
     pub(crate) fn covers_nodes(&self) -> bool {
         !self.replacement.is_empty()
     }
@@ -66,7 +67,7 @@ pub(crate) async fn recheck_approval_for_new_targets(
     approval: &Approval,
     report: &Reporter,
 ) -> Result<Option<Approval>, Error> {
-    let replacement = diff.pools_needing_approval();
+    let replacement = diff.approval_targets();
     let known = approval.replacement.to_string();
     if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
         return Ok(None);
@@ -94,9 +95,11 @@ pub(crate) async fn report_and_save_approval(
     if approval.replacement.is_empty() {
         return;
     }
-    report
-        .announce_step(describe_replacement(&diff.stored.name, &approval.nodes))
-        .await;
+    if diff.effect.replaces_nodes() {
+        report
+            .announce_step(describe_replacement(&diff.stored.name, &approval.nodes))
+            .await;
+    }
     let is_saved = diff.is_replacement_approved(&approval.replacement);
     if approval.consent.approves_repave && !is_saved {
         let saved = save_approval(context, diff.uid(), approval).await;

@@ -1,7 +1,7 @@
 //! Sends the request for each changed section of a document.
 
 use lifecycle_core::spec::ScanPolicy as ScanDocument;
-use palette_client::{ClusterHandle, ComponentUpgrades, RbacsOptions};
+use palette_client::{ClusterHandle, ComponentUpgrades, RbacsOptions, labels_from_tags};
 use sdk_transport::Error;
 
 use super::node_pools::upsert_pool;
@@ -9,13 +9,11 @@ use super::profiles::{detach_profile, update_profile};
 use super::sender::UpdateSender;
 use crate::palette::observe::collections::{fetch_namespaces, fetch_role_bindings};
 use crate::palette::plan::diff::UpdateRequest;
-use crate::palette::plan::sections::cluster_settings::current_tags;
 use crate::palette::plan::sections::namespaces::{new_namespace, with_limits};
 use crate::palette::plan::sections::schedules::{find_backup_location, to_backup_policy};
-use crate::palette::store::added_bindings::AddedBindings;
 use crate::palette::store::grant::GrantChanges;
 use crate::palette::store::profiles::CLUSTER_PROFILE;
-use crate::palette::store::role_bindings::{Bindings, record_of};
+use crate::palette::store::role_bindings::Bindings;
 use crate::palette::store::schedules::{to_os_patch_policy, to_scan_policy};
 
 /// Sends one change. Each request sets its whole section, so it is safe to repeat.
@@ -75,14 +73,19 @@ async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     sender.announce_update("tags and description").await?;
     let cluster = sender.cluster();
     let stored = &sender.diff.stored;
-    if current_tags(stored, &document.tags) != document.tags {
-        let records = stored
-            .record_labels
-            .iter()
-            .map(|(key, version)| format!("{key}:{version}"));
-        cluster
-            .set_tags(&[document.tags.clone(), records.collect()].concat())
-            .await?;
+    let desired = labels_from_tags(&document.tags);
+    if desired != stored.labels {
+        // The request replaces all tags, including records and those that another client has set since the plan.
+        let mut metadata = cluster.get().await?.metadata;
+        metadata
+            .labels
+            .retain(|key, _| desired.contains_key(key) || !stored.labels.contains_key(key));
+        metadata.labels.extend(
+            desired
+                .into_iter()
+                .filter(|(key, value)| stored.labels.get(key) != Some(value)),
+        );
+        cluster.set_tags(&metadata.tags()).await?;
     }
     let description = document.description.as_deref().unwrap_or_default();
     if description != stored.description {
@@ -142,26 +145,12 @@ async fn send_role_bindings(
 ) -> Result<(), Error> {
     sender.announce_update("role bindings").await?;
     let stored = &sender.diff.stored;
-    let cluster = sender.cluster();
-    let read = async || {
-        let sets = fetch_role_bindings(&sender.context.palette, stored).await?;
-        Ok::<_, Error>(Bindings::new(&sets, stored))
-    };
-
-    // The record comes first, so that an interrupted run leaves no grant that a later run cannot revoke.
-    let before = AddedBindings::from_annotations(&cluster.get().await?.metadata.annotations);
-    let current = read().await?;
-    let mut added = &current.added_by_documents(before.as_ref()) | &changes.granted;
-    added.extend(current.recorded(before.as_ref()));
-    let during = record_of(&added);
-    if before.as_ref() != Some(&during) {
-        during.store(&cluster).await?;
-    }
 
     // The request replaces all bindings, so they are read directly before it.
-    let mut bindings = read().await?;
-    for grant in &changes.revoked & &added {
-        bindings.revoke(&grant);
+    let sets = fetch_role_bindings(&sender.context.palette, stored).await?;
+    let mut bindings = Bindings::new(&sets, stored);
+    for grant in &changes.revoked {
+        bindings.revoke(grant);
     }
     for grant in &changes.granted - &bindings.grants(|_| true) {
         bindings.grant(&grant);
@@ -169,14 +158,8 @@ async fn send_role_bindings(
     let options = RbacsOptions::default().rbacs(bindings.into_options());
     sender
         .permit
-        .replace_role_bindings(&cluster, &options)
-        .await?;
-
-    let after = record_of(added.difference(&changes.revoked));
-    if after != during {
-        after.store(&cluster).await?;
-    }
-    Ok(())
+        .replace_role_bindings(&sender.cluster(), &options)
+        .await
 }
 
 async fn send_schedule_update(

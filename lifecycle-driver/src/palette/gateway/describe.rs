@@ -6,7 +6,6 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::installed_account::is_shared;
 use super::network::read_installed_proxy;
-use crate::palette::commands::describe::remove_empty_values;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::optional_routes::none_if_unavailable;
@@ -34,14 +33,13 @@ pub(crate) async fn export_gateway(
     let pool = pool_from_palette(stored.pools.last().ok_or_else(without_nodes)?);
     let WorkerPoolDocument { size, machines, .. } = pool.document;
 
-    let patching = remove_empty_values(os_patch_policy_to_document(&stored));
     let document = GatewayDocument {
         maas: Box::pin(export_account(&tenant, &stored.account.uid)).await?,
         ssh_keys: stored.config.ssh_keys.clone(),
         ntp_servers: stored.config.ntp_servers.clone(),
-        machine_management: serde_json::from_value(patching).unwrap_or_default(),
+        machine_management: os_patch_policy_to_document(&stored),
         proxy: read_installed_proxy(&stored),
-        network: read_pod_and_service_cidrs(&stored, &[]),
+        network: read_pod_and_service_cidrs(&stored),
         ..GatewayDocument::new(gateway.metadata.name, &stored.config.domain, size, machines)
     };
 

@@ -15,7 +15,8 @@ use palette_client::{
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message, write_escaped};
 
 use super::bootstrap::BootstrapCluster;
-use super::network::{check_installed_proxy, check_profile_supports, network_pack_overrides};
+use super::fixed_values::compare_fixed_values;
+use super::network::{check_profile_supports, network_pack_overrides};
 use super::preflight::{gateway_node_count, preflight_gateway};
 use super::preview::propose_installation;
 use super::registration::Registration;
@@ -23,6 +24,7 @@ use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document, to_cluster_document,
 };
+use crate::document::empty_value_errors;
 use crate::gate::Consent;
 use crate::gate::{Effect, Permit, Progress};
 use crate::palette::commands::create::{
@@ -30,11 +32,14 @@ use crate::palette::commands::create::{
 };
 use crate::palette::commands::update::update_when_created;
 use crate::palette::context::Context;
+use crate::palette::execute::managed_settings::edit_record;
 use crate::palette::execute::profiles::published_copy;
 use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::observe::inventory::list_gateways;
 use crate::palette::optional_routes::none_if_unavailable;
+use crate::palette::plan::create_request::names_of_new_cluster;
 use crate::palette::plan::placement::check_placements_of_new_cluster;
+use crate::palette::store::managed_settings::RecordEdit;
 use crate::palette::store::node_pool_spec::gb_to_gib;
 use crate::palette::store::packs::published_packs;
 use crate::palette::store::schedules::to_os_patch_policy;
@@ -86,6 +91,10 @@ pub(crate) fn start_gateway_install(
     let supervisor =
         Supervisor::new("apply", &gateway.name, &context.clock).limited_by(&context.watch);
     Operation::start(supervisor, |report| async move {
+        let empty_values = empty_value_errors(&gateway, &positions);
+        if !empty_values.is_empty() {
+            return Err(problems_to_error(&empty_values));
+        }
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
         run_gateway_install(&context, &gateway, &positions, &manifest, consent, &report).await
     })
@@ -298,8 +307,9 @@ async fn run_gateway_install(
 
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
     let mut stored = fetch_cluster(context, cluster_uid).await?;
-    if let Some(warning) = check_installed_proxy(document, &stored) {
-        report.warn(warning.with_position(positions));
+    let (context, warnings) = &compare_fixed_values(context, document, &stored).await;
+    for warning in warnings {
+        report.warn(warning.clone().with_position(positions));
     }
 
     let installed_tags = stored
@@ -311,6 +321,16 @@ async fn run_gateway_install(
     if creates_cluster {
         // The installation request has no tags. Adding them replaces nodes, which this run's plan has not shown.
         cluster.control_plane.machines.tags = installed_tags;
+        let mut names = names_of_new_cluster(&cluster, None);
+        names.extend(context.gateway_values.ids());
+        edit_record(
+            &context.palette.cluster(cluster_uid),
+            None,
+            &RecordEdit::entering(names),
+            report,
+        )
+        .await?;
+
         let ignores_blockers = consent.ignores_blockers;
         wait_for_creation(
             context,

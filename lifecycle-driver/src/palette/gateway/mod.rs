@@ -3,6 +3,7 @@
 mod bootstrap;
 pub(super) mod delete;
 pub(super) mod describe;
+mod fixed_values;
 pub(super) mod install;
 mod installed_account;
 mod network;
@@ -17,13 +18,14 @@ pub(super) mod wizard;
 use lifecycle_core::Code;
 use lifecycle_core::spec::{
     ClusterDocument, ControlPlaneDocument, Features, GatewayDocument, PaletteAccess, SecretSource,
+    WrittenDefaults,
 };
 use palette_client::{Client, MaasCredentials, NodePool};
 use sdk_transport::{Error, TlsOptions};
 use url::Url;
 
 use super::context::Context;
-use super::store::node_pool_spec::{gb_to_gib, gib_to_gb, pool_from_palette};
+use super::store::gateway_cluster::MIN_DISK_GIB;
 
 use crate::problem::{Problem, problems_to_error};
 
@@ -35,9 +37,17 @@ pub use crate::document::secrets::read_secret;
 /// The default path of the manifest that registers a new gateway.
 pub const DEFAULT_MANIFEST: &str = "gateway-manifest.yaml";
 
-pub(crate) const MIN_DISK_GIB: u32 = 60;
-
 pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument {
+    let mut written_defaults = WrittenDefaults::default();
+    for (pointer, value) in gateway.written_defaults.iter() {
+        let section = match pointer.split('/').nth(1) {
+            Some("machines") => "/control_plane",
+            Some("machine_management") => "/features",
+            _ => "",
+        };
+        written_defaults.insert(format!("{section}{pointer}"), value.clone());
+    }
+
     let control_plane = ControlPlaneDocument {
         name: "gateway".to_owned(),
         on_no_spare: gateway.on_no_spare,
@@ -45,6 +55,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
     };
     ClusterDocument {
         schema_version: gateway.schema_version,
+        written_defaults,
         managed_by: gateway.managed_by,
         kubernetes_version: gateway.kubernetes_version,
         ssh_keys: gateway.ssh_keys.clone(),
@@ -173,7 +184,7 @@ pub(crate) fn gateway_maas_credentials(
     Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))
 }
 
-/// Converts an installed gateway to a cluster document. Keeps the values that Palette chose, so they cause no diff.
+/// Converts an installed gateway to a cluster document.
 pub(crate) fn installed_gateway_to_cluster_document(
     gateway: &GatewayDocument,
     pool: Option<NodePool>,
@@ -182,23 +193,9 @@ pub(crate) fn installed_gateway_to_cluster_document(
     // Palette selects the version and upgrades it.
     cluster.kubernetes_version = None;
 
-    let Some(pool) = pool else { return cluster };
-    // An update sends the whole pool, including the settings that a gateway document cannot express.
-    let installed = pool_from_palette(&pool);
-    cluster.control_plane = ControlPlaneDocument {
-        name: pool.name,
-        size: pool.size,
-        allow_workloads: installed.allow_workloads,
-        on_vm_hosts: installed.document.on_vm_hosts,
-        rolling_update: installed.document.rolling_update,
-        labels: installed.document.labels,
-        taints: installed.document.taints,
-        ..cluster.control_plane
-    };
-
-    let machines = &mut cluster.control_plane.machines;
-    if gb_to_gib(machines.min_disk_gb) < MIN_DISK_GIB {
-        machines.min_disk_gb = gib_to_gb(pool.instance_type.min_disk_gib.unwrap_or(0));
+    if let Some(pool) = pool {
+        cluster.control_plane.name = pool.name;
+        cluster.control_plane.size = pool.size;
     }
     cluster
 }

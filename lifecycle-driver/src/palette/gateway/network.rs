@@ -23,14 +23,19 @@ pub(super) fn network_pack_overrides(
     document: &GatewayDocument,
     packs: &[Pack],
 ) -> Result<Vec<PackOptions>, Error> {
-    let mut desired = cidr_pack_values(&document.network);
-    if let Some(proxy) = &document.proxy {
-        desired.extend(PROXY_KEYS.into_iter().zip(proxy_values(palette, proxy)?));
-    }
+    let proxy = document
+        .proxy
+        .as_ref()
+        .map(|proxy| proxy_values(palette, proxy))
+        .transpose()?;
+    let proxy = PROXY_KEYS.into_iter().zip(proxy.into_iter().flatten());
+
     let mut overrides = Vec::new();
     let mut is_changed = false;
     for pack in packs {
         let mut request = pack_request(pack);
+        let mut desired = cidr_pack_values(&document.network, &pack.values, &[]);
+        desired.extend(proxy.clone());
         let values = replace_yaml_value_lines(&pack.values, &desired);
         let differs = values != pack.values;
         let is_complete = !values.is_empty() && !palette_client::has_masked_value(&values);
@@ -77,7 +82,7 @@ pub(super) fn check_profile_supports(document: &GatewayDocument, packs: &[Pack])
 
     let ranges = check(
         "/network",
-        cidr_pack_values(&document.network)
+        cidr_pack_values(&document.network, "", &[])
             .iter()
             .map(|(key, _)| *key)
             .collect(),
@@ -113,10 +118,6 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
         .map(|error| Problem::from_error(&error).with_path("/proxy/password"))
         .into_iter()
         .collect();
-    if proxy.ca_certificate.is_some() {
-        let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();
-        problems.push(needs_vendor_installer("/proxy/ca_certificate", message).into_warning());
-    }
 
     // Palette shows the profile only through a registered gateway. Gateways of other clouds reject the request.
     for gateway in list_gateways(palette).await.unwrap_or_default() {

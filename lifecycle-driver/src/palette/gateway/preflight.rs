@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
+use lifecycle_core::spec::ignored_fields::ignored_gateway_values;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
-use lifecycle_core::{Code, ManagedBy, can_resize_gateway, duration_text};
+use lifecycle_core::{Code, Machine, ManagedBy, can_resize_gateway, duration_text};
 use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
@@ -16,6 +17,7 @@ use super::bootstrap::check_bootstrap_cluster;
 use super::installed_account::{check_installed_account, check_installed_key};
 use super::network::check_proxy;
 use super::{MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document};
+use crate::document::empty_value_errors;
 use crate::gate::masks::find_masks;
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
@@ -32,6 +34,10 @@ use crate::palette::store::cluster::build_warning;
 use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::palette::store::node_pool_spec::gib_to_gb;
 use crate::preflight::capacity::check_machines;
+use crate::preflight::constraints::{
+    excluded_machines_problem, machines_matching_sent_constraints,
+};
+use crate::preflight::ignored_fields::{refuse_ignored_values, replace_warnings};
 use crate::preflight::network::check_network;
 use crate::preflight::{is_ip_address_error_code, resources};
 use crate::{Check, CheckName, Preflight, Problem, Status};
@@ -67,7 +73,9 @@ pub(crate) async fn preflight_gateway(
 
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
     let mut checks = vec![check_gateway_document(
+        context,
         gateway,
+        positions,
         existing.is_none_or(|existing| existing.size == 0),
     )];
     checks.extend(endpoint_checks);
@@ -165,8 +173,39 @@ fn check_gateway_machines(
     Check::new(
         check.name,
         check.summary,
-        [reserved, check.problems].concat(),
+        [
+            reserved,
+            check.problems,
+            Vec::from_iter(check_unsent_tags(cluster, &sent, machines)),
+        ]
+        .concat(),
     )
+}
+
+/// Returns an error if a free machine lacks a tag of `cluster` that `sent` does not have.
+fn check_unsent_tags(
+    cluster: &ClusterDocument,
+    sent: &ClusterDocument,
+    machines: &[Machine],
+) -> Option<Problem> {
+    let (pool, sent) = cluster
+        .plan()
+        .control_plane
+        .zip(sent.plan().control_plane)?;
+    let fitting = machines_matching_sent_constraints(&sent, machines);
+    let untagged =
+        fitting.filter(|machine| pool.tags.iter().any(|tag| !machine.tags.contains(tag)));
+    let hint = "select the machines by resource pool or zone";
+    let problem = excluded_machines_problem(
+        ("/control_plane", &pool),
+        "tags",
+        &Vec::from_iter(untagged),
+        true,
+        hint,
+    )?;
+    let problem =
+        problem.with_evidence("reason", "the request that installs a gateway has no tags");
+    Some(problem).filter(Problem::is_error)
 }
 
 async fn fetch_user_and_gateway(
@@ -311,7 +350,12 @@ struct ExistingGateway {
     size: u32,
 }
 
-fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
+fn check_gateway_document(
+    context: &Context,
+    gateway: &GatewayDocument,
+    positions: &Positions,
+    is_new: bool,
+) -> Check {
     let findings = gateway.check().into_iter();
     let problems = findings
         .filter(|finding| !is_ip_address_error_code(finding.code))
@@ -328,12 +372,19 @@ fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
         gateway.name,
         counted(gateway.size as usize, "node")
     );
-    let ignored_tags = (is_new && !gateway.machines.tags.is_empty()).then(ignored_tags_warning);
-    Check::new(
-        CheckName::Document,
-        summary,
-        problems.chain(ignored_tags).collect(),
-    )
+    let mut problems: Vec<_> = problems
+        .chain(empty_value_errors(gateway, positions))
+        .collect();
+    if is_new {
+        problems.extend((!gateway.machines.tags.is_empty()).then(ignored_tags_warning));
+    }
+    if is_new && !context.limits.follows_first_release() {
+        replace_warnings(
+            &mut problems,
+            refuse_ignored_values(&ignored_gateway_values(gateway), None),
+        );
+    }
+    Check::new(CheckName::Document, summary, problems)
 }
 
 fn ignored_tags_warning() -> Problem {

@@ -5,10 +5,10 @@ use lifecycle_core::spec::{GatewayDocument, fingerprint};
 use sdk_transport::Error;
 
 use super::bootstrap::BootstrapCluster;
-use super::installed_account::check_installed_account;
-use super::network::check_installed_proxy;
+use super::fixed_values::compare_fixed_values;
 use super::preflight::preflight_gateway;
 use super::{context_for_gateway, installed_gateway_to_cluster_document, to_cluster_document};
+use crate::document::empty_value_errors;
 use crate::gate::{Assessment, Proposal};
 use crate::palette::commands::preview::assess_existing_cluster;
 use crate::palette::context::Context;
@@ -38,6 +38,10 @@ pub(crate) async fn assess_gateway(
     positions: &Positions,
 ) -> Result<Assessment<ClusterPreview>, Error> {
     let name = &gateway.name;
+    let empty_values = empty_value_errors(gateway, positions);
+    if !empty_values.is_empty() {
+        return Ok(Assessment::rejected(name, problems_to_error(&empty_values)));
+    }
     let scoped = match context_for_gateway(context, gateway) {
         Ok(scoped) => scoped.for_tenant(),
         Err(problem) => {
@@ -86,10 +90,11 @@ async fn assess_installed_gateway(
 ) -> Result<(Assessment<ClusterPreview>, u32), Error> {
     let mut stored = fetch_cluster(context, cluster_uid).await?;
     let size = stored.pools.iter().map(|pool| pool.size).sum();
+    let (context, mut warnings) = compare_fixed_values(context, gateway, &stored).await;
     let mut cluster = installed_gateway_to_cluster_document(gateway, stored.pools.pop());
     cluster.control_plane.size = gateway.size;
     let source = (&cluster, positions).into();
-    let mut assessed = assess_existing_cluster(context, source, cluster_uid).await?;
+    let mut assessed = assess_existing_cluster(&context, source, cluster_uid).await?;
 
     // A saved plan is bound to the document that the user wrote.
     let Assessment {
@@ -100,18 +105,17 @@ async fn assess_installed_gateway(
         preview.agreement = Some(proposal.effect.to_saved_plan());
     }
 
-    let ignored = Box::pin(check_installed_account(
-        context,
-        gateway,
-        &stored.account.uid,
-    ))
-    .await;
-    let warnings = check_installed_proxy(gateway, &stored)
-        .into_iter()
-        .chain(ignored);
-    preview
-        .warnings
-        .extend(warnings.map(|warning| warning.with_position(positions)));
+    warnings.retain(|warning| {
+        preview
+            .blockers
+            .iter()
+            .all(|blocker| blocker.path != warning.path)
+    });
+    preview.warnings.extend(
+        warnings
+            .into_iter()
+            .map(|warning| warning.with_position(positions)),
+    );
     let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
     problems.for_each(adapt_problem_to_gateway);
     Ok((assessed, size))

@@ -11,14 +11,15 @@ use crate::palette::context::Context;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::store::added_bindings::AddedBindings;
 use crate::palette::store::cluster::AGENT_LOCK_ANNOTATION;
+use crate::palette::store::cluster::is_record_label;
 use crate::palette::store::cluster::{
     APPROVAL_ANNOTATION, ClusterState, StoredCluster, Variable, build_warning,
     format_cluster_state, string_or_empty,
 };
-use crate::palette::store::profile_annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
-use crate::palette::store::release_record::{RELEASING_LABEL, read_cluster_record};
+use crate::palette::store::managed_settings::ManagedSettings;
+use crate::palette::store::profile_annotation::AppliedProfiles;
+use crate::palette::store::release_record::read_cluster_record;
 use crate::palette::store::rollout_record::RolloutRecord;
-use crate::palette::store::stored_forms::STORED_FORM_LABEL_PREFIX;
 
 /// Returns why a repave is pending. Without reasons, it counts as replacing the nodes of all pools that receive updates.
 pub(crate) async fn fetch_repave_reasons(
@@ -121,12 +122,11 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let status = cluster.status.unwrap_or_default();
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
-    let (record_labels, labels) = metadata.labels.clone().into_iter().partition(|(key, _)| {
-        key.starts_with(SECRET_LABEL_PREFIX)
-            || key.starts_with(STORED_FORM_LABEL_PREFIX)
-            || key.starts_with(crate::replacement::record::LABEL_PREFIX)
-            || key == RELEASING_LABEL
-    });
+    let (record_labels, labels) = metadata
+        .labels
+        .clone()
+        .into_iter()
+        .partition(|(key, _)| is_record_label(key));
 
     Ok(StoredCluster {
         rollout: RolloutRecord::from_annotations(&metadata.annotations),
@@ -158,6 +158,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .filter(|approval| !approval.is_empty())
             .cloned(),
         releasing: read_cluster_record(&metadata.annotations, &metadata.labels),
+        managed: ManagedSettings::read(&metadata.annotations, &metadata.labels),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
         added_bindings: AddedBindings::from_annotations(&metadata.annotations),
         stored_forms: context.stored_forms.get_or_read(&metadata.annotations),

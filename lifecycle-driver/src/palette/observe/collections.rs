@@ -11,29 +11,33 @@ fn complete<T>(response: Result<List<T>, Error>, has_references: bool) -> Result
         Err(error) if is_palette_not_found_error(&error) && !has_references => Ok(Vec::new()),
         Err(error) if is_palette_not_found_error(&error) => Err(error
             .with_evidence("cause", "the cluster refers to items that Palette does not list, so an update could delete them")
-            .with_hint("try again, or remove `namespaces` and `role_bindings` from the document")),
+            .with_hint("try again later")),
         response => response?.complete(),
     }
+}
+
+pub(crate) fn refers_to_namespaces(stored: &StoredCluster) -> bool {
+    let mut resources = stored.settings.resources.iter();
+    resources.any(|resources| !resources.namespaces.is_empty())
+}
+
+pub(crate) fn refers_to_role_bindings(stored: &StoredCluster) -> bool {
+    let mut resources = stored.settings.resources.iter();
+    !stored.settings.rbacs.is_empty() || resources.any(|resources| !resources.rbacs.is_empty())
 }
 
 pub(crate) async fn fetch_namespaces(
     palette: &Client,
     stored: &StoredCluster,
 ) -> Result<Vec<NamespaceLimits>, Error> {
-    let resources = stored.settings.resources.as_ref();
-    let has_references = resources.is_some_and(|resources| !resources.namespaces.is_empty());
-    complete(
-        palette.cluster(&stored.uid).namespace_limits().await,
-        has_references,
-    )
+    let response = palette.cluster(&stored.uid).namespace_limits().await;
+    complete(response, refers_to_namespaces(stored))
 }
 
 pub(crate) async fn fetch_role_bindings(
     palette: &Client,
     stored: &StoredCluster,
 ) -> Result<Vec<Rbac>, Error> {
-    let resources = stored.settings.resources.as_ref();
-    let has_references = !stored.settings.rbacs.is_empty()
-        || resources.is_some_and(|resources| !resources.rbacs.is_empty());
-    complete(palette.cluster(&stored.uid).rbacs().await, has_references)
+    let response = palette.cluster(&stored.uid).rbacs().await;
+    complete(response, refers_to_role_bindings(stored))
 }

@@ -57,7 +57,7 @@ impl PaletteInventory {
         let (mut gateways, accounts, profiles, locations, cluster) = tokio::join!(
             list_gateways(palette),
             list_cloud_accounts(palette),
-            Box::pin(resolve_profiles(context, document, Vec::new())),
+            Box::pin(resolve_profiles(context, document, Vec::new(), None)),
             list_backup_locations(palette, document),
             check_name_is_free(palette, &document.name),
         );

@@ -6,7 +6,9 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
 use super::cluster::{fetch_cluster, fetch_optional_cluster_field, fetch_profile_variables};
-use super::collections::{fetch_namespaces, fetch_role_bindings};
+use super::collections::{
+    fetch_namespaces, fetch_role_bindings, refers_to_namespaces, refers_to_role_bindings,
+};
 use super::inventory::{BackupLocation, add_planned_gateway, list_backup_locations, list_gateways};
 use super::profiles::{fetch_attached_profiles, resolve_profiles};
 use crate::Problem;
@@ -14,6 +16,7 @@ use crate::palette::context::Context;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::store::cluster::{ClusterDetails, Schedules, StoredCluster};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::ownership::Ownership;
 use crate::palette::store::profiles::ObservedProfiles;
 use crate::palette::store::schedules::{
     BACKUPS, SCANS, backup_policy_to_document, scan_policy_to_document,
@@ -36,7 +39,8 @@ pub(crate) async fn observe_profiles(
 
     details.unreadable.extend(stored.unknown_account_fields());
     let attached = fetch_attached_profiles(palette, &stored, &details).await?;
-    let mut profiles = resolve_profiles(context, document, attached).await?;
+    let mut profiles =
+        resolve_profiles(context, document, attached, stored.managed.clone()).await?;
     for problem in &mut profiles.missing {
         // An update reports a missing profile with the client's error code.
         ErrorKind::NotFound.code().clone_into(&mut problem.code);
@@ -48,6 +52,7 @@ pub(crate) async fn observe_profiles(
 #[derive(Clone)]
 pub(crate) struct ObservedSettings {
     pub(crate) stored: StoredCluster,
+    pub(crate) ownership: Ownership,
     pub(crate) details: ClusterDetails,
     pub(crate) profiles: ObservedProfiles,
     pub(crate) gateways: Vec<Gateway>,
@@ -66,15 +71,14 @@ pub(crate) async fn observe_settings(
     // The schedules have just read this list, so the response is cached.
     let locations = list_backup_locations(&context.palette, document).await?;
     add_planned_gateway(context, document, &mut gateways);
-    if document.namespaces.is_some() {
-        details.namespaces = Box::pin(fetch_namespaces(&context.palette, &stored)).await?;
-    }
-    let has_granted_roles = stored
-        .added_bindings
-        .as_ref()
-        .is_some_and(|record| !record.0.is_empty());
-    if document.role_bindings.is_some() || has_granted_roles {
-        details.role_bindings = Box::pin(fetch_role_bindings(&context.palette, &stored)).await?;
+    if !is_gateway_cluster(document) {
+        Box::pin(read_collections(
+            &context.palette,
+            document,
+            &stored,
+            &mut details,
+        ))
+        .await?;
     }
     if document
         .cloud_account
@@ -87,12 +91,47 @@ pub(crate) async fn observe_settings(
     }
 
     Ok(ObservedSettings {
+        ownership: Ownership::new(stored.managed.clone(), &context.limits),
         stored,
         details,
         profiles,
         gateways,
         locations,
     })
+}
+
+/// Reads the namespaces and role bindings. A collection that no document uses is only listed, so it may be unreadable.
+async fn read_collections(
+    palette: &Client,
+    document: &ClusterDocument,
+    stored: &StoredCluster,
+    details: &mut ClusterDetails,
+) -> Result<(), Error> {
+    let is_recorded = |field: &str| {
+        stored
+            .managed
+            .iter()
+            .any(|record| record.may_have_prefix(field))
+    };
+
+    if document.namespaces.is_some() || is_recorded("namespaces") {
+        details.namespaces = fetch_namespaces(palette, stored).await?;
+    } else if refers_to_namespaces(stored) {
+        details.namespaces =
+            none_if_unavailable(fetch_namespaces(palette, stored).await)?.unwrap_or_default();
+    }
+
+    let has_granted_roles = stored
+        .added_bindings
+        .iter()
+        .any(|record| !record.0.is_empty());
+    if document.role_bindings.is_some() || is_recorded("role_bindings") || has_granted_roles {
+        details.role_bindings = fetch_role_bindings(palette, stored).await?;
+    } else if refers_to_role_bindings(stored) {
+        details.role_bindings =
+            none_if_unavailable(fetch_role_bindings(palette, stored).await)?.unwrap_or_default();
+    }
+    Ok(())
 }
 
 pub(crate) async fn fetch_cluster_details(

@@ -26,6 +26,9 @@ pub(crate) struct UpdateBinding {
     shows_repave: bool,
     /// The settings outside the cluster profile whose planned change replaces nodes, and the pools of those nodes.
     replacing: BTreeMap<Vec<String>, BTreeSet<String>>,
+    /// The unmanaged settings of the opening plan whose change replaces nodes. A new cluster has no such plan.
+    node_settings: Option<BTreeMap<String, String>>,
+    pools: Vec<String>,
 }
 
 /// Who has caused a pending repave.
@@ -44,6 +47,8 @@ impl UpdateBinding {
             settings: Binding::new(&opening.effect.settings, list_removals(opening)),
             requests: steps.map(|step| step.request.clone()).collect(),
             shows_repave: opening.changes.pending_repave != PendingRepave::None,
+            node_settings: Some(opening.changes.omissions.node_settings.clone()),
+            pools: opening.stored.pool_names(),
             replacing: list_replacing_settings(
                 &opening.changes,
                 &opening.stored,
@@ -57,6 +62,8 @@ impl UpdateBinding {
             settings: Binding::for_creation(),
             requests: Vec::new(),
             shows_repave: false,
+            node_settings: None,
+            pools: Vec::new(),
             replacing: BTreeMap::new(),
         }
     }
@@ -67,6 +74,10 @@ impl UpdateBinding {
             &diff.effect.settings,
             &list_removals(diff),
         )
+    }
+
+    pub(super) const fn shows_repave(&self) -> bool {
+        self.shows_repave
     }
 
     pub(crate) const fn has_requests(&self) -> bool {
@@ -114,7 +125,8 @@ impl UpdateBinding {
         } else {
             has_own_setting && (names_other || !names_pack)
         };
-        let has_foreign_pack = names_pack && !self.covers_profile();
+        let has_foreign_pack =
+            names_pack && (!self.covers_profile() || changes.is_profile_changed_by_others);
         let has_foreign_setting = changes.is_replaced_by_others
             && (names_other || (reasons.is_empty() && !self.covers_profile()));
 
@@ -122,6 +134,26 @@ impl UpdateBinding {
             (true, false) => RepaveCause::ThisRun,
             (true, true) => RepaveCause::Both,
             (false, _) => RepaveCause::OtherClient,
+        }
+    }
+
+    /// An unmanaged setting never differs from the document, so only the opening plan shows that it has changed.
+    fn find_unmanaged_changes(&self, changes: &mut ChangeSet, stored: &StoredCluster) {
+        let Some(before) = &self.node_settings else {
+            return;
+        };
+        let now = &changes.omissions.node_settings;
+        for name in before
+            .keys()
+            .chain(now.keys())
+            .filter(|name| before.get(*name) != now.get(*name))
+        {
+            match *name.split('/').collect::<Vec<_>>() {
+                ["cluster_profile", ..] => changes.is_profile_changed_by_others = true,
+                ["pools", pool, ..]
+                    if stored.pool(pool).is_none() || !self.pools.iter().any(|it| it == pool) => {}
+                _ => changes.is_replaced_by_others = true,
+            }
         }
     }
 
@@ -133,6 +165,8 @@ impl UpdateBinding {
         stored: &StoredCluster,
         profiles: &ObservedProfiles,
     ) {
+        self.find_unmanaged_changes(changes, stored);
+
         let steps = std::mem::take(&mut changes.steps);
         let had_steps = !steps.is_empty();
         for step in steps {

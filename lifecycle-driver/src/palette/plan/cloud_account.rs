@@ -5,7 +5,6 @@ use lifecycle_core::spec::{CloudAccount as AccountDocument, ClusterDocument};
 use palette_client::{CloudAccount, Gateway, MaasCredentials, Reference};
 use sdk_transport::{Error, ErrorKind};
 
-use super::validation::overridable;
 use crate::Problem;
 use crate::palette::context::{Context, is_same_url};
 use crate::palette::observe::account_key::{check_account_key, untested_key_warning};
@@ -63,7 +62,7 @@ pub(crate) async fn check_cloud_account(
         reference.name.clone_from(&account.metadata.name);
         problem = check_account_key(context, &reference).await;
     }
-    let problem = problem.map(|problem| overridable(context, problem));
+    let problem = problem.map(|problem| context.overridable(problem));
     let summary = format!("{} exists and will be reused", desired.name);
     Check::new(NAME, summary, problem.into_iter().collect())
 }
@@ -95,7 +94,7 @@ async fn check_new_account(
             );
             (
                 "the gateway cannot connect to MAAS".to_owned(),
-                Some(overridable(context, problem)),
+                Some(context.overridable(problem)),
             )
         }
         Err(error) => return Check::from_error(NAME, "the gateway cannot connect to MAAS", &error),

@@ -8,11 +8,12 @@ use palette_client::{Gateway, Pack, PackLayer};
 use sdk_transport::Message;
 use serde_json::json;
 
-use crate::gate::{Effect, Protections};
+use crate::gate::{Effect, Protections, Target};
 use crate::palette::observe::inventory::BackupLocation;
 use crate::palette::store::cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
 use crate::palette::store::grant::GrantChanges;
 use crate::palette::store::node_pool_spec::NodePoolSpec;
+use crate::palette::store::ownership::{Omissions, Ownership};
 use crate::palette::store::packs::same_normalized_values;
 use crate::palette::store::profile_values::changed_paths;
 use crate::palette::store::profiles::ObservedProfiles;
@@ -26,6 +27,8 @@ use crate::status::{Status, count};
 use crate::{Change, Edit, Problem};
 
 pub(crate) struct ClusterDiff {
+    /// The document, with the settings and pools that the cluster keeps.
+    pub(crate) document: ClusterDocument,
     pub(crate) world: World,
     pub(crate) stored: StoredCluster,
     pub(crate) target: ClusterSpec,
@@ -37,6 +40,8 @@ pub(crate) struct ClusterDiff {
     pub(crate) protections: Protections,
     /// The minimum and maximum size of each autoscaled pool.
     pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
+    /// An error for each pool that could get a machine which its constraints exclude.
+    pub(crate) unsent_constraints: Vec<Problem>,
 }
 
 impl ClusterDiff {
@@ -102,6 +107,12 @@ impl ClusterDiff {
         })
     }
 
+    /// Returns the pools whose nodes are replaced, and those that are removed with their nodes.
+    pub(crate) fn approval_targets(&self) -> ReplacementTargets {
+        let removed = self.effect.nodes_of_dropped_pools().map(Target::pool);
+        self.pools_needing_approval().with_removals(removed)
+    }
+
     pub(crate) fn resumes_approved_repave(&self) -> bool {
         self.is_replacement_approved(&self.pools_needing_approval())
     }
@@ -148,7 +159,8 @@ pub(crate) struct ChangeSet {
     pub(crate) settings: PlannedSettings,
     /// The differences that another client has caused during the run. No step changes them.
     pub(crate) left: PlannedSettings,
-    /// The pools that this client has added, resized or deleted.
+    pub(crate) omissions: Omissions,
+    /// The pools that this client has added, resized or deleted, and those that no document manages.
     pub(crate) resized_by_others: BTreeSet<String>,
     /// The changed fields, by their path in `settings`.
     pub(crate) fields: BTreeMap<String, FieldDiff>,
@@ -157,8 +169,10 @@ pub(crate) struct ChangeSet {
     pub(crate) pending_repave: PendingRepave,
     /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,
-    /// Whether one of the differences in `left` replaces nodes.
+    /// Whether another client has made a change during the run that replaces nodes.
     pub(crate) is_replaced_by_others: bool,
+    /// Whether it has changed an unmanaged pack or variable of the cluster profile.
+    pub(crate) is_profile_changed_by_others: bool,
     /// Whether a pending repave holds both a change of this run and another client's.
     pub(crate) shares_pending_repave: bool,
     pub(crate) control_plane: String,
@@ -376,6 +390,7 @@ impl UpdateRequest {
 
 pub(crate) struct DiffSources<'a> {
     pub(crate) stored: &'a StoredCluster,
+    pub(crate) ownership: &'a Ownership,
     pub(crate) details: &'a ClusterDetails,
     pub(crate) gateways: &'a [Gateway],
     pub(crate) profiles: &'a ObservedProfiles,

@@ -19,12 +19,17 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::settings::{ADDED, PlannedSettings};
 use crate::{AffectedResource, Purpose, Resource, Status};
 
+fn document_effect(
+    context: &Context,
+    document: &ClusterDocument,
+    key: Option<DigestKey>,
+) -> Effect {
+    Effect::for_cluster(document, context.endpoints(), key).pruning(context.limits.prunes())
+}
+
 /// Returns the allocations of a new cluster or gateway.
 pub(crate) fn creation_effect(context: &Context, document: &ClusterDocument) -> Effect {
-    with_new_pools(
-        Effect::for_cluster(document, context.endpoints(), None),
-        document,
-    )
+    with_new_pools(document_effect(context, document, None), document)
 }
 
 fn with_new_pools(mut effect: Effect, document: &ClusterDocument) -> Effect {
@@ -62,7 +67,7 @@ pub(crate) fn new_cluster_effect(
     }
 
     let key = DigestKey::new(&inventory.user.tenant_uid);
-    let mut effect = Effect::for_cluster(document, context.endpoints(), key);
+    let mut effect = document_effect(context, document, key);
     effect.settings = settings;
     with_new_pools(effect, document)
 }
@@ -79,7 +84,7 @@ pub(crate) struct Update<'a> {
 
 impl Update<'_> {
     pub(crate) fn to_effect(&self, context: &Context, key: Option<DigestKey>) -> Effect {
-        let mut effect = Effect::for_cluster(self.document, context.endpoints(), key);
+        let mut effect = document_effect(context, self.document, key);
         effect.base.uid = Some(self.stored.uid.clone());
         effect.settings = self.changes.settings.clone();
 
@@ -103,6 +108,7 @@ impl Update<'_> {
         }
         for pool in self.changes.removed_pools() {
             effect.add_pool(&self.pool_change(&pool, 0));
+            effect.drop_pool(&pool);
         }
         effect
     }

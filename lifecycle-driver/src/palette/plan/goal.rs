@@ -30,7 +30,7 @@ pub(crate) struct UpdateGoal {
     /// Whether another client has begun to replace nodes during the run. The run then waits only for its own pools.
     pub(crate) is_replaced_by_others: bool,
     pub(crate) removed_pools: Vec<String>,
-    /// The pools whose size another client has set. Only their replacement is awaited.
+    /// The pools whose size another client sets. Only their replacement is awaited.
     pub(crate) resized_by_others: BTreeSet<String>,
     /// Whether a pending repave can only be another client's.
     pub(crate) ignores_pending_repave: bool,
@@ -61,6 +61,8 @@ impl UpdateGoal {
     pub(crate) fn set_expected_changes(&mut self, diff: &ClusterDiff) {
         self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
+        self.resized_by_others
+            .extend(diff.changes.resized_by_others.iter().cloned());
         let requested = self
             .sizes
             .keys()

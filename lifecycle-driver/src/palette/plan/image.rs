@@ -5,7 +5,6 @@
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::{Pack, PackLayer, RepaveReason};
 
-use super::validation::overridable;
 use crate::Problem;
 use crate::palette::context::Context;
 use crate::palette::store::packs::{
@@ -48,7 +47,7 @@ pub(super) fn judge_missing_image(
         if is_needed && problem.path == "/image" {
             let problem =
                 problem.hint("import or upload the image into MAAS, and wait until it is complete");
-            overridable(context, problem)
+            context.overridable(problem)
         } else {
             problem.into_warning()
         }

@@ -9,6 +9,7 @@ use sdk_transport::Error;
 
 use super::diff::{ChangeSet, DiffSources};
 use super::maintenance::read_maintenance;
+use super::omitted::complete_document;
 use super::placement::changes_placement;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::requests::check_repave;
@@ -68,7 +69,7 @@ pub(crate) async fn settings_match(
     Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
 }
 
-/// Returns the document with its autoscaled sizes and its profile resolved, and the changes that lead to it.
+/// Returns the document with what the cluster keeps and with its profile resolved, and the changes that lead to it.
 pub(super) fn compare_settings(
     settings: &ObservedSettings,
     status: &Status,
@@ -76,25 +77,30 @@ pub(super) fn compare_settings(
 ) -> (ClusterDocument, ChangeSet) {
     let ObservedSettings {
         stored,
+        ownership,
         details,
         profiles,
         gateways,
         locations,
     } = settings;
-    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, stored);
+    let completed = complete_document(document, Some((stored, details)), ownership);
+    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(&completed.document, stored);
     if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
         scaled.cluster_profile = Some(resolved.entry.desired.clone());
     }
 
     let sources = DiffSources {
         stored,
+        ownership,
         details,
         gateways,
         profiles,
         locations,
         status,
     };
-    let mut changes = compute_changes(&sources, &scaled);
+    let mut changes = compute_changes(&sources, document, &scaled);
+    changes.omissions.extend(completed.omissions);
+    changes.problems.extend(completed.problems);
     changes.problems.extend(profiles.missing.iter().cloned());
     changes.problems.extend(size_warnings);
     let mut accounts = document.cloud_account.iter();
@@ -143,16 +149,16 @@ pub(super) async fn observe_cluster(
     // The answer does not cover a pending repave, or a cluster that a template manages.
     if !status.repave_pending
         && stored.template_uid.is_none()
-        && let Some(resolved) = profiles
+        && let Some(index) = profiles
             .resolved
-            .iter_mut()
-            .find(|resolved| !resolved.entry.is_addon())
-        && ProfileComparison::new(resolved)
+            .iter()
+            .position(|resolved| !resolved.entry.is_addon())
+        && ProfileComparison::new(&profiles.resolved[index])
             .update
             .needs_profile_request
     {
-        resolved.is_repave_required =
-            match Box::pin(check_repave(&context.palette, uid, resolved)).await {
+        profiles.resolved[index].is_repave_required =
+            match Box::pin(check_repave(&context.palette, uid, profiles)).await {
                 Err(error) if error.is_retryable() => return Err(error),
                 // Validation explains a rejected profile better.
                 answer => answer.unwrap_or(None),

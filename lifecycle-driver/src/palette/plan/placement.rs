@@ -5,7 +5,6 @@ use lifecycle_core::{Code, Millis, PoolSpec, duration_text};
 use palette_client::{Gateway, NodePool};
 use sdk_transport::{Suggestion, message};
 
-use super::validation::overridable;
 use crate::palette::context::Context;
 use crate::palette::observe::placement::KnownPlacements;
 use crate::palette::optional_routes::not_reported;
@@ -130,7 +129,7 @@ pub(crate) fn check_new_placements(
     }
 
     let problems = problems.into_iter();
-    problems.map(|it| overridable(context, it)).collect()
+    problems.map(|it| context.overridable(it)).collect()
 }
 
 /// Like [`check_new_placements`], for a cluster or gateway that is about to be created.
@@ -188,7 +187,7 @@ impl Creation<'_> {
             .with_evidence("cause", cause)
             .with_evidence("conditions", describe_unmet_conditions(self.status))
             .hint(message![way_out, " and apply the document again"]);
-        Some(overridable(context, problem))
+        Some(context.overridable(problem))
     }
 
     fn path_of(&self, pool: &str) -> String {

@@ -13,6 +13,7 @@ use crate::palette::observe::inventory::list_gateways;
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::store::cluster::StoredCluster;
 use crate::plan::plan_update;
+use crate::preflight::constraints::unsent_constraint_errors;
 use crate::problem::plan_rejection_to_error;
 use crate::status::planning_input::EngineInput;
 use crate::{Problem, Status};
@@ -32,6 +33,12 @@ pub(crate) async fn plan_pool_edit(
         let sees_all = context.maas.read(sees_all_machines).await?;
         proposal.protections.has_hidden_reservations = sees_all == Some(false);
     }
+
+    proposal.add_findings(unsent_constraint_errors(
+        &target,
+        &world.observed.machines,
+        &proposal.effect,
+    ));
 
     match admit(&Request::update(target.clone()), &world) {
         Ok(_) => return Ok(plan_update(&world, target)),
@@ -83,6 +90,10 @@ async fn observe_pool_edit(
         .iter_mut()
         .chain(&mut target.workers)
         .for_each(edit);
+    target
+        .workers
+        .iter_mut()
+        .for_each(PoolSpec::fit_max_parallel_to_strategy);
 
     let resource_pools = resource_pools.unwrap_or_default();
     let no_nodes = std::collections::BTreeMap::new();

@@ -63,6 +63,10 @@ impl ProposedUpdate {
                 if let Some(error) = shortage.or(blocked) {
                     proposal.reject_unless_waived(error);
                 }
+                if starts_change {
+                    let unsent = diff.unsent_constraints.iter().cloned();
+                    proposal.add_findings(unsent.map(|problem| locate(problem, source)));
+                }
                 Ok(preview)
             }
             Err(error) if waits_for_creation(&error) => {
@@ -130,7 +134,7 @@ fn progress_of(diff: &ClusterDiff) -> Progress {
 /// Returns what the diff itself says about approval. Whether Palette holds the change takes a request.
 pub(crate) fn repave_of(diff: &ClusterDiff) -> Repave {
     Repave {
-        is_approved_earlier: diff.resumes_approved_repave(),
+        is_approved_earlier: diff.is_replacement_approved(&diff.approval_targets()),
         is_held_by_palette: false,
         is_profile_change_only: diff.changes.only_profile_replaces_nodes(),
     }
@@ -167,6 +171,6 @@ pub(crate) async fn palette_requires_approval(
     }
     // Without a result from Palette's repave check, the user must approve the replacement in advance.
     let is_required =
-        none_if_unavailable(check_repave(&context.palette, diff.uid(), resolved).await)?;
+        none_if_unavailable(check_repave(&context.palette, diff.uid(), &diff.profiles).await)?;
     Ok(is_required.flatten().unwrap_or(false))
 }

@@ -48,7 +48,10 @@ pub(crate) fn split_update_by_order(
 ) -> Vec<ClusterDocument> {
     let order = &document.update_order;
     let mut groups_by_rank = BTreeMap::<usize, BTreeSet<&str>>::new();
-    let pools = document.workers.iter().filter(|pool| !pool.skip_update);
+    let pools = document
+        .workers
+        .iter()
+        .filter(|pool| !changes.skipping_after.contains(&pool.name));
     for pool in pools.filter(|pool| !order.is_empty() && changes.will_upgrade_pool(&pool.name)) {
         let rank = order.iter().position(|name| *name == pool.name);
         let group = groups_by_rank.entry(rank.unwrap_or(order.len()));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Plan, Refusal, Request, World, admit, arg, cluster_pool_key,
+    ClusterSpec, Code, Plan, PoolSpec, Refusal, Request, World, admit, arg, cluster_pool_key,
 };
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -12,16 +12,18 @@ use super::binding::{RepaveCause, UpdateBinding};
 use super::diff::{ChangeSet, ClusterDiff, PendingRepave, ReplacedNodes};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
+use super::ignored_values::check_ignored_values;
 use super::image::{find_new_os_pack, judge_missing_image};
 use super::maintenance::warn_if_maintenance_machines_allocatable;
 use super::observation::{ObservedCluster, compare_settings, observe_cluster};
+use super::omitted::unknown_origin_warning;
 use super::placement::{Creation, check_new_placements};
 use super::profiles::compare::all_value_changes;
+use super::profiles::duplicates::check_duplicate_packs;
 use super::profiles::settings::resolved_versions;
-use super::sections::cluster_settings::reject_other_back_end;
+use super::sections::cluster_settings::reject_unusable_document;
 use super::sections::{adjust_for_pending_repave, check_kubernetes_version};
 use super::stages::{delay_growth_of_waiting_pools, record_delayed_pools, split_update_by_order};
-use super::validation::overridable;
 use super::zones::missing_zones_warnings;
 use crate::gate::Protections;
 use crate::inventory::MaasInventory;
@@ -40,9 +42,9 @@ use crate::palette::store::gateway_cluster::{
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use crate::palette::store::packs::{kubernetes_version, published_packs};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
-use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank};
+use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank, is_override_path};
 use crate::plan::plan_update;
-use crate::preflight::constraints::ignored_constraint_warnings;
+use crate::preflight::constraints::check_unsent_constraints;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::{Change, DocumentRef, Problem, Status};
@@ -271,7 +273,7 @@ fn is_shortage_of_growing_pool(refusal: &Refusal, diff: &ClusterDiff) -> bool {
 pub(crate) async fn check_key_for_update(context: &Context, diff: &ClusterDiff) -> Option<Problem> {
     let problem = Box::pin(check_account_key(context, &diff.stored.account)).await?;
     if diff.changes.needs_maas() {
-        return Some(overridable(context, problem));
+        return Some(context.overridable(problem));
     }
     // Many roles cannot read accounts, which is of no interest unless the changes need the key.
     (problem.code != ErrorKind::Forbidden.code()).then(|| problem.into_warning())
@@ -348,8 +350,18 @@ fn diff_cluster(
     record_delayed_pools(document, &mut changes);
     if !is_recorded_repave {
         record_pending_repave(&profiles, &mut changes);
-        record_kept_overrides(document, &stored, &mut changes);
+        record_kept_overrides(&scaled, &stored, &mut changes);
+        if stored.approved.is_none() && binding.is_none_or(UpdateBinding::shows_repave) {
+            record_kept_node_settings(&mut changes);
+        }
     }
+    let duplicates = check_duplicate_packs(&profiles, &changes).into_iter();
+    changes
+        .problems
+        .extend(duplicates.map(|problem| context.overridable(problem)));
+    changes
+        .problems
+        .extend(unknown_origin_warning(&changes.omissions));
     let named = document.cluster_profile.as_ref();
     check_kubernetes_version(&mut changes, &stored, named, profile);
     let version = profile.map(published_packs).and_then(kubernetes_version);
@@ -360,6 +372,10 @@ fn diff_cluster(
         .extend(setting_warnings(&scaled, Some(&stored)));
 
     let mut target = scaled.plan();
+    target
+        .workers
+        .iter_mut()
+        .for_each(PoolSpec::fit_max_parallel_to_strategy);
     for pool in &mut target.workers {
         // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
         pool.skip_update &= !changes.may_replace_pool(&pool.id);
@@ -373,6 +389,7 @@ fn diff_cluster(
         target: &target,
     };
     let effect = update.to_effect(context, observed.digest_key);
+    check_ignored_values(context, document, &stored, &effect, &mut changes);
     let guest_problem = region.guests.check_effect(&effect, scaled.vm_hosts);
     changes.problems.extend(guest_problem);
     let protections = Protections {
@@ -387,7 +404,11 @@ fn diff_cluster(
         changes.problems.extend(problems);
     }
 
-    let mut pool_warnings = ignored_constraint_warnings(document, &region.machines);
+    let unsent = check_unsent_constraints(&target, &region.machines, |pool| {
+        effect.allocates_for(&pool.id)
+    });
+    let (unsent_constraints, mut pool_warnings): (Vec<_>, Vec<_>) =
+        unsent.into_iter().partition(Problem::is_error);
     let allocatable = warn_if_maintenance_machines_allocatable(context, document, &region.machines);
     pool_warnings.extend(allocatable);
     pool_warnings.retain(|problem| {
@@ -450,6 +471,8 @@ fn diff_cluster(
         effect,
         protections,
         autoscaled: bounds.collect(),
+        document: scaled,
+        unsent_constraints,
         world,
         stored,
         target,
@@ -527,6 +550,19 @@ fn record_kept_overrides(
     }
 }
 
+/// Approving a repave also installs the unmanaged settings, including other users' edits.
+fn record_kept_node_settings(changes: &mut ChangeSet) {
+    if !matches!(changes.pending_repave, PendingRepave::AwaitsApproval(_)) {
+        return;
+    }
+    let settings = changes.omissions.node_settings.iter();
+    for (name, value) in settings.filter(|(name, _)| !is_override_path(name)) {
+        changes
+            .settings
+            .change_secret(format!("pending_repave/{name}"), Some(value));
+    }
+}
+
 fn current_cluster_spec(
     changes: &ChangeSet,
     stored: &StoredCluster,
@@ -555,7 +591,7 @@ pub(crate) async fn fetch_planning_input(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<World, Error> {
-    reject_other_back_end(document.into())?;
+    reject_unusable_document(document.into())?;
     context.maas.require(
         "build the engine's input",
         "it lists the machines of the region",

@@ -3,7 +3,7 @@
 use lifecycle_core::Code;
 use palette_client::ClusterProblem;
 use sdk_transport::redact::TEXT_MASK;
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind};
 
 use crate::Problem;
 use crate::palette::context::Context;
@@ -11,22 +11,6 @@ use crate::palette::optional_routes::is_route_unavailable;
 
 /// Shorter text would also match the words of a message.
 const MIN_SECRET_BYTES: usize = 4;
-
-/// Gives an error that rests on Palette's advice a way past it: a warning if the user ignores blockers, and otherwise a
-/// hint that names that option.
-pub(crate) fn overridable(context: &Context, problem: Problem) -> Problem {
-    if context.ignores_validation || !problem.is_error() {
-        return problem.into_warning();
-    }
-    let fix = problem.to_message(&problem.hint);
-    let option = Suggestion::Option("ignore_blockers");
-    problem.hint(message![
-        fix,
-        ", or apply with ",
-        option,
-        " to start anyway"
-    ])
-}
 
 /// One request to validate a profile or a cluster.
 pub(crate) struct Validation<'a> {
@@ -97,7 +81,7 @@ impl<'a> Validation<'a> {
         let problem = Problem::new(Code::Invalid, "", message)
             .with_evidence("Palette code", code)
             .hint("change the document to meet this requirement");
-        overridable(self.context, problem)
+        self.context.overridable(problem)
     }
 
     fn redact(&self, message: &str) -> String {

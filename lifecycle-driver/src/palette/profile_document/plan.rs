@@ -15,6 +15,7 @@ use super::stored::{ProfileContent, ProfileVersions, StoredProfile};
 use super::validate::{
     validate_content, validate_edit, validate_identity, validate_texts, validate_with_palette,
 };
+use crate::document::empty_value_errors;
 use crate::gate::{Effect, Progress, Proposal};
 use crate::palette::commands::preflight::failed_palette_login_checks;
 use crate::palette::context::{Context, PlannedProfile};
@@ -58,6 +59,7 @@ pub(crate) async fn plan_profile(
     file: &ProfileDocument,
 ) -> Result<ProfilePlan, Error> {
     let mut problems = locate_findings(file.check(), &file.positions);
+    problems.extend(empty_value_errors(&file.document, &file.positions));
     if !problems.is_empty() {
         return Err(problems_to_input_error(&problems));
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle_core::spec::{BackupPolicy, ScanPolicy};
 use lifecycle_core::{ClusterSpec, Code, Version};
 use palette_client::{
     Cluster, ClusterConfig, ClusterProfileTemplate, MaasConfig, NamespaceLimits, NodePool, Pack,
@@ -11,11 +12,14 @@ use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::added_bindings::AddedBindings;
+use super::managed_settings::{MANAGED_LABEL_PREFIX, ManagedSettings};
 use super::node_pool_spec::pool_from_palette;
 use super::packs::kubernetes_version;
 use super::profile_annotation::AppliedProfiles;
+use super::profile_annotation::SECRET_LABEL_PREFIX;
 use super::release_record::RELEASING_LABEL;
 use super::rollout_record::RolloutRecord;
+use super::stored_forms::STORED_FORM_LABEL_PREFIX;
 use super::stored_forms::StoredForms;
 use crate::palette::optional_routes::not_reported;
 use crate::releases::ReleaseRecord;
@@ -78,13 +82,15 @@ pub(crate) struct StoredCluster {
     pub(crate) releasing: Option<ReleaseRecord>,
     /// The user's tags.
     pub(crate) labels: BTreeMap<String, String>,
-    /// The labels in which the driver records secrets, stored forms and removed pools.
+    /// The labels in which the driver keeps its records if Palette drops annotations.
     pub(crate) record_labels: BTreeMap<String, String>,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
+    /// What documents have set. `None` if the cluster has no such record.
+    pub(crate) managed: Option<ManagedSettings>,
     pub(crate) applied_profiles: AppliedProfiles,
-    /// The role bindings that documents have added. `None` if the cluster has no such record.
+    /// The role bindings that the documents of release 0.1.0 have added. `None` if the cluster has no such record.
     pub(crate) added_bindings: Option<AddedBindings>,
     pub(crate) stored_forms: StoredForms,
     /// The cluster template that manages the profiles, if there is one.
@@ -175,6 +181,20 @@ impl StoredCluster {
         }
         spec
     }
+}
+
+pub(crate) fn is_record_label(key: &str) -> bool {
+    let prefixes = [
+        MANAGED_LABEL_PREFIX,
+        SECRET_LABEL_PREFIX,
+        STORED_FORM_LABEL_PREFIX,
+        crate::replacement::record::LABEL_PREFIX,
+    ];
+    key == RELEASING_LABEL || prefixes.iter().any(|prefix| key.starts_with(prefix))
+}
+
+pub(crate) fn is_utc(zone: &str) -> bool {
+    matches!(zone, "" | "UTC" | "Etc/UTC")
 }
 
 /// Returns whether Palette itself reports the object as missing. A 404 from a proxy does not count.
@@ -292,7 +312,7 @@ pub(crate) struct ClusterDetails {
     pub(crate) schedules: Schedules,
     /// The variables of all profiles. `None` if they cannot be read.
     pub(crate) variables: Option<Vec<Variable>>,
-    /// These two are read only for a document that has the field.
+    /// These two are read only if the cluster or its document has some.
     pub(crate) namespaces: Vec<NamespaceLimits>,
     pub(crate) role_bindings: Vec<Rbac>,
     /// The URL of the cloud account, if the document has one and the account is readable.
@@ -311,8 +331,8 @@ impl ClusterDetails {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Schedules {
-    pub(crate) backup_policy: Value,
-    pub(crate) scan_policy: Value,
+    pub(crate) backup_policy: Option<BackupPolicy>,
+    pub(crate) scan_policy: ScanPolicy,
 }
 
 #[derive(Clone, Debug)]

@@ -1,9 +1,44 @@
 //! The cluster document that stands for the nodes of a gateway.
 
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::ignored_fields::IgnoredValue;
 use lifecycle_core::{Args, Code, Plan, arg};
 
 use crate::problem::Problem;
+
+/// The smallest disk that Palette accepts for a gateway.
+pub(crate) const MIN_DISK_GIB: u32 = 60;
+
+/// The values of a gateway document that `apply` cannot send to an installed gateway.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct GatewayValues {
+    pub(crate) ignored: Vec<IgnoredValue>,
+    /// Those that the gateway has from its installation.
+    pub(crate) installed: Vec<IgnoredValue>,
+}
+
+impl GatewayValues {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = String> {
+        self.ignored
+            .iter()
+            .chain(&self.installed)
+            .map(|value| value.id.clone())
+    }
+}
+
+/// Returns whether a gateway document has this field of a cluster document too.
+pub(crate) fn is_gateway_field(pointer: &str) -> bool {
+    let fields = [
+        "/ssh_keys",
+        "/ntp_servers",
+        "/features/machine_management",
+        "/domain",
+        "/network",
+        "/control_plane/size",
+        "/control_plane/machines",
+    ];
+    fields.iter().any(|field| pointer.starts_with(field))
+}
 
 /// Returns whether a cluster document was derived from a gateway. Palette chooses a gateway's profile itself.
 pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {

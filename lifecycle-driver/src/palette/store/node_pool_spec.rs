@@ -105,6 +105,9 @@ pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
         fields["min_size"] = min.into();
         fields["max_size"] = max.into();
     }
+    if pool.is_control_plane && pool.size > 5 {
+        fields["allow_large_control_plane"] = true.into();
+    }
     if !pool.additional_annotations.is_empty() {
         fields["annotations"] = json!({});
     }
@@ -113,10 +116,10 @@ pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
             fields[field] = text.into();
         }
     }
-    let strategy = pool_from_palette(pool).rolling_update;
-    if let Strategy::Custom { .. } = strategy {
-        fields["rolling_update"] = json!(strategy);
-        fields["max_parallel"] = pool.size.max(1).into();
+    let spec = pool_from_palette(pool).to_planner_pool_spec();
+    if let Strategy::Custom { .. } = spec.strategy {
+        fields["rolling_update"] = json!(spec.strategy);
+        fields["max_parallel"] = spec.max_parallel.into();
     }
     fields
 }
@@ -191,11 +194,7 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
                 .annotations
                 .as_ref()
                 .map(|_| pool.additional_annotations.clone()),
-            taints: if normalize_taints(&desired.taints) == taints {
-                desired.taints.clone()
-            } else {
-                taints
-            },
+            taints: order_taints_like(taints, &desired.taints),
             health_check_override: read_override(
                 desired.health_check_override.as_ref(),
                 pool.health_check_configuration.as_ref(),
@@ -221,6 +220,18 @@ fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
         taint
     });
     sorted_unique(&taints.collect::<Vec<_>>())
+}
+
+/// Lists first, as `desired` has them, the taints that it has too. Then only the others differ.
+fn order_taints_like(taints: Vec<Taint>, desired: &[Taint]) -> Vec<Taint> {
+    let normalized = normalize_taints(desired);
+    let is_present =
+        |taint: &&Taint| taints.contains(&normalize_taints(std::slice::from_ref(taint))[0]);
+    let shared: Vec<_> = desired.iter().filter(is_present).cloned().collect();
+    let others = taints
+        .into_iter()
+        .filter(|taint| !normalized.contains(taint));
+    shared.into_iter().chain(others).collect()
 }
 
 /// Returns `desired` if it converts to `gib`, so that rounding causes no diff.
@@ -276,6 +287,24 @@ fn remove_pool_field(pool: &mut Value, field: &str) {
 }
 
 impl NodePoolSpec {
+    /// Sets the fields of a control plane that Palette stores.
+    pub(crate) fn overwrite_control_plane(self, pool: &mut ControlPlaneDocument) {
+        let document = self.document;
+        *pool = ControlPlaneDocument {
+            name: document.name,
+            size: document.size,
+            machines: document.machines,
+            on_vm_hosts: document.on_vm_hosts,
+            rolling_update: document.rolling_update,
+            labels: document.labels,
+            annotations: document.annotations,
+            taints: document.taints,
+            health_check_override: document.health_check_override,
+            allow_workloads: self.allow_workloads,
+            ..pool.clone()
+        };
+    }
+
     pub(crate) fn to_planner_pool_spec(&self) -> PoolSpec {
         let role = if self.is_control_plane {
             PoolRole::ControlPlane
@@ -305,6 +334,7 @@ impl NodePoolSpec {
         spec.reservation = reserved_for(&pool.name, pool.on_vm_hosts);
         spec.labels = pool.labels.clone();
         spec.taints = pool.taints.clone();
+        spec.fit_max_parallel_to_strategy();
     }
 
     /// Builds the Palette request. `base` supplies the fields that the document does not set.
@@ -430,13 +460,34 @@ fn stored_overrides(pool: &NodePool) -> impl Iterator<Item = (&'static str, Opti
     })
 }
 
-/// Returns whether a pool has a value for one of the fields that Palette keeps if a document omits them.
-pub(crate) fn has_kept_value(pool: &NodePool, field: &str) -> bool {
-    match field {
-        "annotations" => !pool.additional_annotations.is_empty(),
-        "max_size" => autoscaling_bounds(pool).is_some(),
-        _ => stored_overrides(pool).any(|(name, text)| name == field && text.is_some()),
-    }
+/// Names the optional fields that `pool` has in Palette, and that `other` omits.
+pub(crate) fn omitted_optional_fields(
+    pool: &NodePool,
+    other: &WorkerPoolDocument,
+) -> impl Iterator<Item = &'static str> {
+    let has_override =
+        |field| stored_overrides(pool).any(|(name, text)| name == field && text.is_some());
+    let fields = [
+        (
+            "annotations",
+            !pool.additional_annotations.is_empty() && other.annotations.is_none(),
+        ),
+        (
+            "max_size",
+            autoscaling_bounds(pool).is_some() && other.max_size.is_none(),
+        ),
+        (
+            HEALTH_CHECK_OVERRIDE,
+            has_override(HEALTH_CHECK_OVERRIDE) && other.health_check_override.is_none(),
+        ),
+        (
+            KUBEADM_OVERRIDE,
+            has_override(KUBEADM_OVERRIDE) && other.kubeadm_override.is_none(),
+        ),
+    ];
+    fields
+        .into_iter()
+        .filter_map(|(field, is_omitted)| is_omitted.then_some(field))
 }
 
 /// Names the settings that a pool has in Palette, and that no document can hold.

@@ -1,6 +1,7 @@
 //! Packs of a cluster profile and their YAML values. Values are edited line by line where possible, to preserve
 //! comments.
 
+use ipnet::IpNet;
 use lifecycle_core::Version;
 use lifecycle_core::spec::{
     ClusterProfile as ProfileReference, NetworkDocument, PackOverride, pack_values,
@@ -133,15 +134,63 @@ pub(crate) fn desired_pack_values<'a>(
         .unwrap_or(&pack.values)
 }
 
-pub(crate) fn cidr_pack_values(network: &NetworkDocument) -> Vec<(&'static str, String)> {
+/// Reads a range from pack values, where it may be a variable. A dual-stack range has two networks.
+pub(crate) fn read_range(values: &str, key: &str, variables: &[(&str, &str)]) -> Vec<IpNet> {
+    let tree = parse_yaml_or_null(values);
+    // Values with an unquoted template are not valid YAML.
+    let from_line = || {
+        values
+            .lines()
+            .find_map(|line| line.trim_start().strip_prefix(key)?.strip_prefix(':'))
+    };
+    let text = tree["pack"][key]
+        .as_str()
+        .or_else(from_line)
+        .unwrap_or_default();
+    let variable = variables
+        .iter()
+        .find(|(name, _)| pack_uses_variable(text, name));
+    let text = variable
+        .map_or(text, |(_, value)| value)
+        .split('#')
+        .next()
+        .unwrap_or_default();
+    text.split([',', ' ', '"', '\''])
+        .filter_map(|word| word.parse().ok())
+        .collect()
+}
+
+/// Returns the pack values for the document's ranges. A dual-stack range in `text` keeps its other address family.
+pub(crate) fn cidr_pack_values(
+    network: &NetworkDocument,
+    text: &str,
+    variables: &[(&str, &str)],
+) -> Vec<(&'static str, String)> {
     let ranges = [
         ("podCIDR", network.pod_cidr),
         ("serviceClusterIpRange", network.service_cidr),
     ];
-    ranges
-        .into_iter()
-        .filter_map(|(name, range)| Some((name, range?.to_string())))
-        .collect()
+    let values = ranges.into_iter().filter_map(|(key, desired)| {
+        let desired = desired?;
+        let replace = |range: IpNet| {
+            if is_same_family(range, desired) {
+                desired
+            } else {
+                range
+            }
+        };
+        Some(match *read_range(text, key, variables) {
+            [first, second] if !is_same_family(first, second) => {
+                (key, format!("{},{}", replace(first), replace(second)))
+            }
+            _ => (key, desired.to_string()),
+        })
+    });
+    values.collect()
+}
+
+pub(crate) const fn is_same_family(one: IpNet, other: IpNet) -> bool {
+    matches!(one, IpNet::V4(_)) == matches!(other, IpNet::V4(_))
 }
 
 pub(crate) fn replace_yaml_value_lines(text: &str, desired: &[(&str, String)]) -> String {
@@ -250,31 +299,47 @@ fn replace_nested_values_by_key(value: &mut Value, name: &str, desired: &str) {
 }
 
 /// Copies the document's CIDRs into an override of the Kubernetes pack, which is where nodes read them.
+///
+/// `running` is the cluster's copy of the profile. Returns whether its ranges lack an address family that the pack has.
 pub(crate) fn add_cidrs_to_pack_overrides(
     desired: &mut ProfileReference,
     network: &NetworkDocument,
     profile: &ClusterProfile,
-) {
+    running: Option<&[Pack]>,
+    variables: &[(&str, &str)],
+) -> bool {
     let Some(pack) = find_pack_by_layer(published_packs(profile), &PackLayer::Kubernetes) else {
-        return;
+        return false;
     };
     let own = desired.packs.iter_mut().find(|own| own.name == pack.name);
     let current = own
         .as_ref()
         .and_then(|own| own.values.as_ref())
         .unwrap_or(&pack.values);
-    let ranges = cidr_pack_values(network);
+
+    // A running cluster can neither gain nor lose an address family.
+    let running = running.and_then(|packs| find_pack_by_layer(packs, &PackLayer::Kubernetes));
+    let running = running
+        .map(|pack| &pack.values)
+        .filter(|values| !values.is_empty());
+    let ranges = cidr_pack_values(network, running.unwrap_or(current), variables);
+    let offered = cidr_pack_values(network, current, variables);
+    let lacks_family = ranges
+        .iter()
+        .zip(&offered)
+        .any(|((_, own), (_, offered))| offered.contains(',') && !own.contains(','));
+
     // Keep the existing text if it already has these values, in any style.
-    if yaml_has_values(current, &ranges) {
-        return;
+    if !yaml_has_values(current, &ranges) {
+        let values = set_pack_values(current, &ranges);
+        match own {
+            Some(own) => own.values = Some(values),
+            None => desired
+                .packs
+                .push(PackOverride::new(&pack.name).values(values)),
+        }
     }
-    let values = set_pack_values(current, &ranges);
-    match own {
-        Some(own) => own.values = Some(values),
-        None => desired
-            .packs
-            .push(PackOverride::new(&pack.name).values(values)),
-    }
+    lacks_family
 }
 
 pub(crate) fn describe_pack(pack: &Pack) -> String {

@@ -1,15 +1,13 @@
-//! The cluster annotation that records what documents applied to each profile. It never contains a variable's value.
+//! The cluster annotation that records which secrets documents have sent to each profile. It never contains their values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::Code;
 use lifecycle_core::spec::fingerprint;
 use palette_client::ClusterHandle;
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
-use crate::Problem;
-use crate::reconcile::Reporter;
+use super::password_digest::password_key;
 
 pub(crate) const PROFILES_ANNOTATION: &str = "palette-maas/profiles";
 /// If Palette drops the annotation, labels with this prefix hold the versions of the secrets. Otherwise every `apply`
@@ -30,12 +28,22 @@ pub(crate) struct AppliedProfiles(pub(crate) BTreeMap<String, ProfileRecord>);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ProfileRecord {
-    /// Whether a document attached this add-on profile, and may therefore detach it.
+    /// Whether a document of release 0.1.0 attached this add-on profile.
     pub(crate) attached: bool,
-    /// The packs and variables of an add-on profile that a document set, and may therefore reset.
+    /// The packs and variables of an add-on profile that such a document set.
     pub(crate) packs: BTreeSet<String>,
     pub(crate) variables: BTreeSet<String>,
+    /// The secret variables, and the digests of pack values that have passwords.
     pub(crate) secrets: BTreeMap<String, AppliedSecret>,
+}
+
+impl ProfileRecord {
+    /// `digests` are keyed by the name of the pack.
+    pub(crate) fn add_password_digests(&mut self, digests: &BTreeMap<String, u32>) {
+        for (pack, digest) in digests {
+            self.secrets.entry(password_key(pack)).or_default().version = Some(*digest);
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,6 +86,21 @@ impl AppliedProfiles {
         }
     }
 
+    /// Returns the record without the fields of release 0.1.0.
+    pub(crate) fn only_secrets(&self) -> Self {
+        let mut rest = Self::default();
+        for (key, ProfileRecord { secrets, .. }) in self.0.clone() {
+            rest.set(
+                &key,
+                ProfileRecord {
+                    secrets,
+                    ..ProfileRecord::default()
+                },
+            );
+        }
+        rest
+    }
+
     pub(crate) fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
@@ -87,37 +110,29 @@ impl AppliedProfiles {
 pub(crate) async fn store_applied_profile(
     cluster: &ClusterHandle,
     key: &str,
-    profile: ProfileRecord,
-    report: &Reporter,
+    earlier: &ProfileRecord,
+    profile: &ProfileRecord,
 ) -> Result<(), Error> {
-    let before = AppliedProfiles::from_annotations(&cluster.get().await?.metadata.annotations);
+    let mut stored = cluster.get().await?.metadata;
+    let before = AppliedProfiles::from_annotations(&stored.annotations);
     let mut after = before.clone();
     after.set(key, profile.clone());
-    if after == before {
-        return Ok(());
+    if after != before {
+        // An empty record is written too, because Palette may merge annotations instead of replacing them.
+        cluster
+            .set_own_annotation(PROFILES_ANNOTATION, Some(&after.to_json()))
+            .await?;
+        stored = cluster.get().await?.metadata;
     }
 
-    // An empty record is written too, because Palette may merge annotations instead of replacing them.
-    cluster
-        .set_own_annotation(PROFILES_ANNOTATION, Some(&after.to_json()))
-        .await?;
-
-    let mut stored = cluster.get().await?.metadata;
     let is_dropped = AppliedProfiles::from_annotations(&stored.annotations)
         .0
         .get(key)
         != after.0.get(key);
-    if is_dropped && profile.attached {
-        let message = format!(
-            "Palette did not store annotation {PROFILES_ANNOTATION}, so removing \"{key}\" from the document will not detach it"
-        );
-        report.warn(
-            Problem::warning(Code::Unsupported.as_str(), message)
-                .hint("detach the profile in the Palette UI when you no longer need it"),
-        );
-    }
-
     let labels = stored.labels.clone();
+    for name in earlier.secrets.keys() {
+        stored.labels.remove(&secret_label(key, name));
+    }
     for (name, secret) in &profile.secrets {
         match secret.version {
             Some(version) if is_dropped => stored

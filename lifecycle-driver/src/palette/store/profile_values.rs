@@ -258,6 +258,28 @@ impl ValuesEntry<'_> {
         self.values_warning(&dropped, "replaces the whole text, and so drops")
     }
 
+    /// Refuses `values` that were written as for Helm, which would merge them. What the cluster lacks already is no loss.
+    pub(crate) fn mostly_dropped_keys_error(&self) -> Option<Problem> {
+        let values = Values::parse(self.values?).ok()?;
+        let drops_most =
+            |text: &str| Values::parse(text).is_ok_and(|old| old.is_mostly_missing_from(&values));
+        let is_refused =
+            drops_most(&self.pack.values) && (self.stored.is_empty() || drops_most(self.stored));
+        let dropped = Values::parse(&self.pack.values)
+            .ok()?
+            .keys_missing_from(&values);
+
+        let message = format!(
+            "`values` replaces the whole text of pack \"{}\", and would drop most of its keys",
+            self.pack.name
+        );
+        is_refused.then(|| {
+            self.problem(Code::Invalid, "values", message)
+                .with_evidence("dropped", Path::list(&dropped))
+                .hint("to change only some values, use `patch` instead of `values`")
+        })
+    }
+
     /// Warns if `values` undoes changes between the defaults of an older version and the current defaults.
     pub(crate) fn outdated_values_warning(
         &self,

@@ -2,13 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, ProfileScope};
+use lifecycle_core::spec::{
+    ClusterDocument, ClusterProfile as ProfileReference, LATEST_VERSION, ProfileScope,
+};
 use palette_client::{
     ClusterProfile, ClusterProfileTemplate, Metadata, Pack, PackOptions, ProfileType,
 };
 use sdk_transport::{Secret, Suggestion};
 
 use super::cluster::Variable;
+use super::ownership::{Omitted, Ownership};
 use super::packs::published_packs;
 use super::profile_annotation::ProfileRecord;
 use crate::Problem;
@@ -21,19 +24,27 @@ pub(crate) const CLUSTER_PROFILE: &str = "/cluster_profile";
 pub(crate) struct ProfileEntry {
     /// The JSON pointer of the entry.
     pub(crate) path: String,
+    /// It has no `version` if that is `latest`.
     pub(crate) desired: ProfileReference,
+    pub(crate) follows_latest: bool,
 }
 
 impl ProfileEntry {
-    pub(crate) fn list(document: &ClusterDocument) -> Vec<Self> {
-        let main = document.cluster_profile.clone().map(|desired| Self {
-            path: CLUSTER_PROFILE.to_owned(),
+    fn new(path: String, mut desired: ProfileReference) -> Self {
+        let latest = desired.version.take_if(|version| version == LATEST_VERSION);
+        Self {
+            path,
             desired,
-        });
+            follows_latest: latest.is_some(),
+        }
+    }
+
+    pub(crate) fn list(document: &ClusterDocument) -> Vec<Self> {
+        let main = document.cluster_profile.clone();
+        let main = main.map(|desired| Self::new(CLUSTER_PROFILE.to_owned(), desired));
         let addons = document.addon_profiles.iter().enumerate();
-        let addons = addons.map(|(index, addon)| Self {
-            path: format!("/addon_profiles/{index}"),
-            desired: addon.clone().into(),
+        let addons = addons.map(|(index, addon)| {
+            Self::new(format!("/addon_profiles/{index}"), addon.clone().into())
         });
         main.into_iter().chain(addons).collect()
     }
@@ -99,6 +110,34 @@ impl AttachedProfile {
         scope_of(&self.source.metadata)
     }
 
+    /// Returns the profile's name in the record of managed settings.
+    pub(crate) fn managed_name(&self) -> String {
+        managed_name(self.is_addon(), &self.source)
+    }
+
+    pub(crate) fn omitted_pack(&self, pack: &str) -> Omitted {
+        self.omitted(&pack_path(pack), self.applied.packs.contains(pack))
+    }
+
+    pub(crate) fn omitted_variable(&self, name: &str) -> Omitted {
+        let setting = self.omitted(&variable_path(name), self.applied.variables.contains(name));
+        if self.applied.secrets.contains_key(name) {
+            setting.known_as_set(true)
+        } else {
+            setting
+        }
+    }
+
+    /// Release 0.1.0 recorded the packs and variables of add-on profiles only.
+    fn omitted(&self, path: &str, is_recorded: bool) -> Omitted {
+        let setting = Omitted::new(format!("{}/{path}", self.managed_name()));
+        if self.is_addon() {
+            setting.known_as_set(is_recorded)
+        } else {
+            setting.prunable_if(true)
+        }
+    }
+
     pub(crate) fn pack(&self, name: &str) -> Option<&Pack> {
         self.copy.packs.iter().find(|pack| pack.name == name)
     }
@@ -124,8 +163,16 @@ impl AttachedProfile {
 pub(crate) struct ResolvedProfile {
     /// The content of the manifests, if the profile is about to be attached and they can be read.
     pub(crate) manifests: Option<Vec<String>>,
-    /// Its pack overrides include the patches and, for the cluster profile, the document's CIDRs.
+    /// Its pack overrides include the patches, the overrides that the cluster keeps and, for the cluster profile, the
+    /// document's CIDRs.
     pub(crate) entry: ProfileEntry,
+    /// The packs that the document lists.
+    pub(crate) named_packs: BTreeSet<String>,
+    /// The packs with an override that no document manages.
+    pub(crate) kept_packs: BTreeSet<String>,
+    /// The digest of the desired values of each listed pack whose passwords Palette masks.
+    pub(crate) password_digests: BTreeMap<String, u32>,
+    pub(crate) ownership: Ownership,
     /// The problems of the entry's `values` and patches.
     pub(crate) value_problems: Vec<Problem>,
     /// Whether the profile is only planned, and does not exist in Palette yet.
@@ -148,6 +195,11 @@ pub(crate) struct ResolvedProfile {
 impl ResolvedProfile {
     pub(crate) fn uid(&self) -> &str {
         &self.profile.metadata.uid
+    }
+
+    /// Returns the profile's name in the record of managed settings.
+    pub(crate) fn managed_name(&self) -> String {
+        managed_name(self.entry.is_addon(), &self.profile)
     }
 
     /// Returns whether the selected version is the one that is attached.
@@ -222,6 +274,18 @@ pub(crate) fn scope_of(metadata: &Metadata) -> ProfileScope {
 /// Identifies a profile in all of its versions, such as `tenant/metallb`.
 pub(crate) fn profile_key(profile: &ClusterProfile) -> String {
     format!("{}/{}", scope_of(&profile.metadata), profile.metadata.name)
+}
+
+fn managed_name(is_addon: bool, profile: &ClusterProfile) -> String {
+    if is_addon {
+        format!("addon_profiles/{}", profile_key(profile))
+    } else {
+        "cluster_profile".to_owned()
+    }
+}
+
+pub(crate) fn pack_path(name: &str) -> String {
+    format!("packs/{}", escape_pointer(name))
 }
 
 pub(crate) fn variable_path(name: &str) -> String {

@@ -4,13 +4,8 @@ use std::collections::BTreeSet;
 
 use palette_client::{Rbac, RbacOptions};
 
-use super::added_bindings::AddedBindings;
 use super::cluster::{StoredCluster, has_other_owner};
 use super::grant::{CLUSTER_WIDE_SET, Grant, NAMESPACED_SET};
-
-pub(crate) fn record_of<'a>(grants: impl IntoIterator<Item = &'a Grant>) -> AddedBindings {
-    AddedBindings(grants.into_iter().map(Grant::id).collect())
-}
 
 /// One of Palette's sets of bindings.
 pub(crate) struct BindingSet {
@@ -65,18 +60,13 @@ impl Bindings {
         sets.flat_map(BindingSet::grants).collect()
     }
 
-    /// Returns the grants that documents have added. The record alone does not show that, because another user may have
-    /// revoked a grant and made an identical one.
-    pub(crate) fn added_by_documents(&self, record: Option<&AddedBindings>) -> BTreeSet<Grant> {
-        let mut grants = self.grants(BindingSet::is_documents);
-        grants.retain(|grant| record.is_none_or(|record| record.0.contains(&grant.id())));
-        grants
-    }
-
-    /// Returns the grants of documents that still exist, in whichever set.
-    pub(crate) fn recorded(&self, record: Option<&AddedBindings>) -> BTreeSet<Grant> {
+    /// Returns the grants that documents have added, according to what the record of managed settings does not have.
+    pub(crate) fn added_by_documents(&self, stored: &StoredCluster) -> BTreeSet<Grant> {
+        let Some(record) = &stored.added_bindings else {
+            return self.grants(|set| stored.managed.is_none() && set.is_documents());
+        };
         let mut grants = self.grants(|set| !set.is_foreign);
-        grants.retain(|grant| record.is_some_and(|record| record.0.contains(&grant.id())));
+        grants.retain(|grant| record.0.contains(&grant.id()));
         grants
     }
 
@@ -94,11 +84,13 @@ impl Bindings {
     }
 
     pub(crate) fn revoke(&mut self, grant: &Grant) {
-        for set in self.0.iter_mut().filter(|set| set.is_documents()) {
+        self.0.retain_mut(|set| {
+            if set.is_foreign || set.grants().all(|other| other != *grant) {
+                return true;
+            }
             set.revoke(grant);
-        }
-        self.0
-            .retain(|set| !set.is_documents() || !set.options.bindings.is_empty());
+            !set.options.bindings.is_empty()
+        });
     }
 
     pub(crate) fn into_options(self) -> Vec<RbacOptions> {

@@ -8,6 +8,7 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
+use super::preflight::unlisted_pools_error;
 use super::preview::{Alternatives, assess_with_options};
 use super::reconciler::PoolsReconciler;
 use super::recovery::give_up_after_recovery;
@@ -170,6 +171,12 @@ async fn propose_deletion(
         } else {
             proposal.reject(error);
         }
+    } else if let Some(error) = unlisted_pools_error(snapshot, |pool| {
+        settings.pools.is_empty() || settings.pools.contains_key(pool)
+    }) {
+        proposal.reject(error.with_hint(
+            "to release their machines too, list these pools or delete by name; if they belong to another document, change `name`",
+        ));
     } else if proposal.review(&ctx.limits).is_feasible() {
         proposal.blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
     }

@@ -243,27 +243,36 @@ async fn check_test_scripts(ctx: &Context, document: &spec::PoolsDocument) -> Re
 
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
 pub(crate) fn undeclared_pools_error(file: &PoolsDocument, snapshot: &Snapshot) -> Option<Problem> {
-    let name = &file.document.name;
-    let is_listed = |pool: &String| {
+    let is_listed = |pool: &str| {
         file.document
             .pools
             .iter()
-            .any(|template| template.name == *pool)
+            .any(|template| template.name == pool)
     };
-    let members = snapshot.members();
-    let pools = members.filter_map(|(_, owner)| owner.pool.as_ref());
+    let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
+    let mut problem =
+        Problem::from_error(&unlisted_pools_error(snapshot, is_listed)?.with_hint(hint));
+    problem.position = file.positions.locate("/pools");
+    Some(problem)
+}
+
+pub(crate) fn unlisted_pools_error(
+    snapshot: &Snapshot,
+    is_listed: impl Fn(&str) -> bool,
+) -> Option<Error> {
+    let name = &snapshot.name;
+    let pools = snapshot
+        .members()
+        .filter_map(|(_, owner)| owner.pool.as_ref());
     let missing: BTreeSet<_> = pools.filter(|pool| !is_listed(pool)).cloned().collect();
     if missing.is_empty() {
         return None;
     }
     let message = format!("the document omits pools of \"{name}\" that still have machines");
-    let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
-    let error = Error::refused(NOT_MENTIONED, message)
-        .with_evidence("pools", missing.into_iter().collect::<Vec<_>>().join(", "))
-        .with_hint(hint);
-    let mut problem = Problem::from_error(&error);
-    problem.position = file.positions.locate("/pools");
-    Some(problem)
+    Some(
+        Error::refused(NOT_MENTIONED, message)
+            .with_evidence("pools", Vec::from_iter(missing).join(", ")),
+    )
 }
 
 /// Adds the Nodes of the document's cluster to a snapshot. Returns a blocker for missing rights or a wrong cluster.

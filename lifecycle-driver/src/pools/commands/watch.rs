@@ -15,6 +15,7 @@ use super::preflight::{
 use super::preview::{assess_apply, preview_apply};
 use super::reconciler::sleep_until_next_poll;
 use super::recovery::{is_refusal, recover_once};
+use crate::document::empty_value_errors;
 use crate::gate::Proposal;
 use crate::plan::format_count;
 use crate::pools::context::Context;
@@ -212,6 +213,7 @@ impl ContinuousReconciler<'_> {
         let mut observer = Observer::new(Scope::Members);
 
         let mut problems = Vec::from_iter(undeclared_pools_error(file, &snapshot));
+        problems.extend(empty_value_errors(&file.document, &file.positions));
         problems
             .extend(check_cluster_access(ctx, file, &desired, &mut observer, &mut snapshot).await?);
         if !self.state.progress.has_had_members() {

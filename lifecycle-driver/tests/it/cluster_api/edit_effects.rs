@@ -8,17 +8,16 @@ use crate::support::profiles_fixture::assert_contains;
 use crate::support::sample_documents::edge_cluster;
 
 #[tokio::test]
-async fn new_address_range_is_not_sent_and_a_new_domain_is_refused() {
+async fn new_address_range_or_domain_is_refused() {
     let mut document = edge_cluster();
     let management = FakeManagementCluster::start_with_cluster(&document).await;
 
     document.network.pod_cidr = "10.200.0.0/16".parse().ok();
-    let applied = management
-        .driver
-        .apply(&document, &ApplyOptions::new())
-        .await
-        .unwrap();
-    assert_contains(&applied, &["`network/pod_cidr` has no effect"]);
+    let applied = management.driver.apply(&document, &ApplyOptions::new());
+    assert_contains(
+        applied.await.unwrap_err(),
+        &["cannot change `network/pod_cidr`"],
+    );
 
     document.domain = "maas".to_owned();
     let error = management
@@ -28,6 +27,40 @@ async fn new_address_range_is_not_sent_and_a_new_domain_is_refused() {
         .unwrap_err();
     assert_contains(&error, &["cannot change `domain`"]);
     assert!(management.objects.lock().unwrap().written.is_empty());
+}
+
+#[tokio::test]
+async fn ignored_value_is_refused_unless_the_cluster_has_no_record() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let apply = async |document: &_| {
+        management
+            .driver
+            .apply(document, &ApplyOptions::new())
+            .await
+    };
+    document.time_zone = Some("Europe/Berlin".to_owned());
+    assert_contains(
+        apply(&document).await.unwrap_err(),
+        &["`time_zone` has no effect"],
+    );
+
+    for object in management.objects.lock().unwrap().all.values_mut() {
+        if let Some(annotations) = object["metadata"]
+            .get_mut("annotations")
+            .and_then(|it| it.as_object_mut())
+        {
+            annotations.remove("palette-maas/ignored");
+        }
+    }
+    for _ in 0..2 {
+        assert_eq!(apply(&document).await.unwrap().changes, []);
+    }
+    document.time_zone = Some("Asia/Tokyo".to_owned());
+    assert_contains(
+        apply(&document).await.unwrap_err(),
+        &["`time_zone` has no effect"],
+    );
 }
 
 #[tokio::test]

@@ -77,9 +77,12 @@ async fn machine_of_a_removed_pool_is_awaited_until_its_release() {
     let lab = Lab::start().await;
     let driver = lab.management.driver.clone();
     let driver = driver.watch(rare_polls().timeout(HOUR / 2));
-    for _ in 0..2 {
+    let refused = driver.apply(&lab.document, &ApplyOptions::new()).await;
+    assert_eq!(refused.unwrap_err().code(), "APPROVAL_NEEDED");
+    // The second run resumes the approved removal.
+    for approves in [true, false] {
         let error = driver
-            .apply(&lab.document, &ApplyOptions::new())
+            .apply(&lab.document, &ApplyOptions::new().approve_repave(approves))
             .await
             .unwrap_err();
         assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");

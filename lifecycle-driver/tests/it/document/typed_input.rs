@@ -98,7 +98,7 @@ fn no_message_repeats_a_huge_value() {
 }
 
 #[test]
-fn empty_key_warns_if_its_default_is_unlimited() {
+fn empty_key_is_reported_if_its_default_is_unlimited() {
     let unlimited = [
         "no limit",
         "any time",
@@ -113,7 +113,7 @@ fn empty_key_warns_if_its_default_is_unlimited() {
         assert!(
             !parse_with(&example, "", "schema_version", Value::Null)
                 .unwrap()
-                .contains("W_EMPTY_VALUE")
+                .contains("has no value")
         );
         for (parent, name, field) in fields(&schema, &schema, &example, "") {
             let description = field["description"]
@@ -126,7 +126,7 @@ fn empty_key_warns_if_its_default_is_unlimited() {
             {
                 let warnings = parse_with(&example, &parent, &name, Value::Null).unwrap();
                 assert!(
-                    warnings.contains(&format!("W_EMPTY_VALUE: `{name}`")),
+                    warnings.contains(&format!("`{name}` has no value")),
                     "{parent}/{name}: {warnings}"
                 );
                 count += 1;

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use lifecycle_driver::ClusterDocument;
+use lifecycle_driver::{ApplyOptions, ClusterDocument};
 use sdk_transport::environment::Environment;
 use sdk_transport::warning::heard;
 use serde_json::{Value, json};
@@ -62,7 +62,7 @@ async fn addon_profile_is_attached_configured_upgraded_and_detached() {
             ["1.12.3", "replicas: 1\n", "east"],
         ),
         (
-            json!({"name": "ingress", "packs": packs, "variables": {"region": "east"}}),
+            json!({"name": "ingress", "version": "latest", "packs": packs, "variables": {"region": "east"}}),
             "~ add-on ingress  1.0.0 → 1.1.0 (nginx 1.12.3 → 1.13.1)",
             ["1.13.1", "replicas: 3\n", "east"],
         ),
@@ -92,7 +92,7 @@ async fn addon_profile_is_attached_configured_upgraded_and_detached() {
 }
 
 #[tokio::test]
-async fn profile_that_a_user_attached_keeps_its_settings_and_is_never_detached() {
+async fn profile_that_a_user_attached_keeps_its_settings_and_stays_attached() {
     let mut lab = ProfilesFixture::start().await;
     let with_manifest = |tag, content| {
         let mut packs = nginx(tag);
@@ -117,8 +117,10 @@ async fn profile_that_a_user_attached_keeps_its_settings_and_is_never_detached()
     let expected = json!({"tag": "1.13.1", "values": "replicas: 7\n", "manifests": {"class": "new", "routes": "mine"}});
     assert_eq!(state["packs"]["nginx"], expected);
     assert_eq!(state["variables"]["region"], "east");
+
+    lab.forget_managed_settings().await;
     lab.fields["addon_profiles"] = json!([]);
-    lab.assert_up_to_date().await;
+    lab.assert_only_recorded().await;
     assert_eq!(
         describe(&mut lab).await,
         r#"the document omits manifest "routes" of pack "nginx""#
@@ -202,7 +204,7 @@ async fn secret_is_sent_at_creation_and_for_each_new_version_but_never_shown() {
     );
     shown += &json!([lab.fields, lab.call("GET", "", Value::Null).await]).to_string();
     assert!(!shown.contains(SECRET), "{shown}");
-    lab.assert_up_to_date().await;
+    lab.assert_only_recorded().await;
 }
 
 #[tokio::test]
@@ -233,7 +235,9 @@ async fn masked_password_is_not_drift_and_is_never_sent_back() {
     let mut lab = ProfilesFixture::start().await;
     let packs = |values: &str| json!([{"name": "cni-calico", "values": values}]);
     lab.fields["cluster_profile"]["packs"] = packs("mtu: 1500\nbgpPassword: sesame\n");
-    lab.apply().await.unwrap();
+    lab.apply_with(ApplyOptions::new().ignore_blockers(true))
+        .await
+        .unwrap();
     lab.assert_up_to_date().await;
     assert!(
         describe(&mut lab)
@@ -357,7 +361,7 @@ async fn profiles_annotation_of_an_earlier_build_keeps_its_meaning() {
     }
     // The secret's version is recorded, so its environment variable is not needed.
     lab.fields["addon_profiles"] = json!(file.document.addon_profiles);
-    lab.assert_up_to_date().await;
+    lab.assert_only_recorded().await;
     lab.fields["addon_profiles"][0]["variables"]["token"]["version"] = json!(3);
     lab.assert_refused("export WEB_TOKEN").await;
 

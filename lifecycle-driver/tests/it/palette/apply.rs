@@ -168,10 +168,16 @@ workers: []
             .apply(&read, &ApplyOptions::new())
             .await
             .unwrap();
+        // The defaults that the first document has written leave the record of managed settings.
+        let writes = write_summaries(&fixture.testbed).split_off(sent);
         assert_eq!(
-            (applied.changes, write_summaries(&fixture.testbed).len()),
-            (vec![], sent),
+            (applied.changes, writes.len()),
+            (vec![], usize::from(document.name == "other")),
             "{text}"
+        );
+        assert!(
+            writes.iter().all(|it| it.ends_with("/metadata")),
+            "{writes:?}"
         );
         // The described document matches the original.
         assert_eq!(

@@ -73,7 +73,13 @@ async fn run_leaves_and_reports_every_other_setting() {
             .unwrap();
         lab.testbed.history().clear();
         assert_contains(run.await.unwrap().to_string(), &["W_CONCURRENT_CHANGE"]);
-        assert_eq!(write_summaries(&lab.testbed), [""; 0], "{field}");
+        // The run may record the names in its own document, which changes no setting.
+        let writes = write_summaries(&lab.testbed);
+        assert!(
+            writes.iter().all(|it| it.ends_with("/metadata")),
+            "{field}: {writes:?}"
+        );
+        lab.assert_only_recorded().await;
     }
 }
 

@@ -1,8 +1,9 @@
-//! Changes to each field of a running cluster. A change is applied, rejected with a hint, or ignored with a warning.
+//! Changes to each field of a running cluster. A change is applied, rejected with a hint, or read only by checks.
 
 use std::collections::BTreeSet;
 
 use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
 use lifecycle_core::spec::{Field, POOLS_FIELDS, Replaces};
 use lifecycle_driver::document::read_cluster;
 use lifecycle_driver::{ApplyOptions, Change, EDITS, Edit, EventKind, Problem};
@@ -16,7 +17,7 @@ use crate::support::field_edits::{
 use crate::support::palette_fixture::{
     create_cluster, project_client, start_palette, start_palette_with_cluster,
 };
-use crate::support::profiles_fixture::publish_example_profiles;
+use crate::support::profiles_fixture::{publish_example_profiles, whole_kubernetes_values};
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::EXAMPLE;
 use crate::support::schema_fields::schema_field_paths;
@@ -102,6 +103,10 @@ async fn no_field_change_is_silently_ignored() {
                 && Edit::of(&problem.path) == Edit::of(&field.replace('*', "0"))
         };
         let is_right = match (Edit::of(&field).unwrap(), outcome.blockers.first()) {
+            _ if !ignored_cluster_values(&changed, ManagedBy::Palette).is_empty() => outcome
+                .blockers
+                .iter()
+                .any(|it| names(it) && it.code == "E_UNSUPPORTED"),
             // The simulator has only one profile, no machine of another architecture, and no VM host.
             (Edit::CarriedOut, Some(blocker)) if field == "/cluster_profile/name" => blocker
                 .message
@@ -119,8 +124,13 @@ async fn no_field_change_is_silently_ignored() {
             {
                 blocker.code == "E_CAPACITY"
             }
-            // A plan that lacks machines still lists its changes.
-            (Edit::CarriedOut, _) if outcome.blockers.iter().all(|it| it.code == "E_CAPACITY") => {
+            // A plan that lacks suitable machines still lists its changes.
+            (Edit::CarriedOut, _)
+                if outcome
+                    .blockers
+                    .iter()
+                    .all(|it| ["E_CAPACITY", "E_UNSENT_CONSTRAINT"].contains(&&*it.code)) =>
+            {
                 let replaces = outcome.changes.iter().any(Change::replaces_nodes);
                 !outcome.changes.is_empty()
                     && replaces_nodes(&field).is_none_or(|it| it == replaces)
@@ -174,7 +184,10 @@ async fn all_supported_field_changes_converge_in_one_update() {
         }
     }
     let document = parse_cluster(&document);
-    let options = ApplyOptions::new().approve_repave(true);
+    // The edits give the values of one pack to another.
+    let options = ApplyOptions::new()
+        .approve_repave(true)
+        .ignore_blockers(true);
     let (updated, events) = run_with_events(fixture.driver.apply(&document, &options)).await;
     let updated = updated.unwrap_or_else(|error| {
         let last = &events[events.len().saturating_sub(30)..];
@@ -236,7 +249,7 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
         .ssh_keys
         .push("ssh-rsa BBBBB second@lab.test".into());
     let profile = document.cluster_profile.as_mut().unwrap();
-    let values = "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n";
+    let values = &whole_kubernetes_values("");
     profile.packs = vec![lifecycle_core::spec::PackOverride::new("kubernetes").values(values)];
     let fixture = start_palette_with_cluster(&document).await;
     document.ssh_keys.reverse();
@@ -269,7 +282,9 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
     let fixture = start_palette_with_cluster(&document).await;
     document.workers[0].name = "batch".into();
     document.workers[0].size = 1;
-    let updating = fixture.driver.apply(&document, &ApplyOptions::new());
+    let updating = fixture
+        .driver
+        .apply(&document, &ApplyOptions::new().approve_repave(true));
     let (updated, events) = run_with_events(updating).await;
     let updated = updated.unwrap();
     let changes: Vec<String> = updated.changes.iter().map(ToString::to_string).collect();
@@ -293,9 +308,12 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
 async fn node_pool_without_a_maas_resource_pool_can_be_resized() {
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.workers[0].machines.resource_pool.clear();
-    let fixture = start_palette_with_cluster(&document).await;
+    let fixture = start_palette().await;
+    // Another resource pool has arm64 machines.
+    let options = ApplyOptions::new().ignore_blockers(true);
+    fixture.driver.apply(&document, &options).await.unwrap();
     document.workers[0].size += 1;
-    let updating = fixture.driver.apply(&document, &ApplyOptions::new());
+    let updating = fixture.driver.apply(&document, &options);
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
     let described = fixture.driver.describe("edge-lab").await.unwrap();
     assert_eq!(described.workers[0].machines.resource_pool, "");
@@ -364,7 +382,7 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
         run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     assert_eq!(updated.unwrap().changes.len(), 1);
     let is_reported = |event: &EventKind| matches!(event, EventKind::Warning { problem } if problem.path == "/workers/0/size" && problem.hint.contains("`min_size` and `max_size`"));
-    assert!(events.iter().any(is_reported), "{events:?}");
+    assert!(!events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
     assert_eq!(
         (now.size, now.min_size, now.max_size),
@@ -373,12 +391,13 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
     assert_eq!(now.additional_labels["lab.test/more"], "yes");
 
     // Bounds in the document are applied, and the size is clamped to them.
+    document.workers[0].size = 1;
     document.workers[0].min_size = Some(1);
     document.workers[0].max_size = Some(2);
     let (updated, events) =
         run_with_events(fixture.driver.apply(&document, &ApplyOptions::new())).await;
     updated.unwrap();
-    assert!(!events.iter().any(is_reported), "{events:?}");
+    assert!(events.iter().any(is_reported), "{events:?}");
     let now = pool.get().await.unwrap();
     assert_eq!(
         (now.size, now.min_size, now.max_size),

@@ -100,7 +100,7 @@ async fn deletion_that_has_begun_is_awaited_beyond_15_minutes() {
 }
 
 #[tokio::test]
-async fn edit_of_the_maas_section_gets_a_warning() {
+async fn edit_of_the_maas_section_is_refused() {
     let mut lab = ProfilesFixture::start().await;
     lab.driver = lab.driver.maas_api_key(lab.testbed.maas_api_key());
     let maas = json!({"url": lab.testbed.maas_url(), "api_key": {"env": "MAAS_API_KEY"}, "share_with_projects": true});
@@ -114,29 +114,23 @@ async fn edit_of_the_maas_section_gets_a_warning() {
         .await
         .unwrap();
 
-    let warned_fields = async |gateway: &GatewayDocument| {
-        let warnings = lab
-            .driver
-            .preview(gateway)
-            .await
-            .unwrap()
-            .warnings
-            .into_iter();
-        let paths = warnings.map(|warning| warning.path);
+    let refused_fields = async |gateway: &GatewayDocument| {
+        let preview = lab.driver.preview(gateway).await.unwrap();
+        let paths = preview.blockers.into_iter().map(|blocker| blocker.path);
         paths
             .filter(|path| path.starts_with("/maas/"))
             .collect::<Vec<_>>()
     };
-    assert_eq!(warned_fields(&installed).await, [""; 0]);
+    assert_eq!(refused_fields(&installed).await, [""; 0]);
 
     let maas = json!({"url": lab.testbed.palette_url() + "/other/MAAS", "api_key": maas["api_key"], "preferred_subnets": ["10.10.0.0/24"]});
-    let fields = warned_fields(&gateway_with(json!({"maas": maas}))).await;
+    let fields = refused_fields(&gateway_with(json!({"maas": maas}))).await;
     assert_eq!(
         fields,
         [
-            "/maas/url",
             "/maas/preferred_subnets",
-            "/maas/share_with_projects"
+            "/maas/share_with_projects",
+            "/maas/url"
         ]
     );
 }

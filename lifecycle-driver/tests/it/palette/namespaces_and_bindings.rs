@@ -89,7 +89,9 @@ async fn namespace_is_kept_until_the_hinted_call_deletes_it() {
     let before = items(&lab, "namespaces").await;
     lab.apply().await.unwrap();
     assert_eq!(namespace_names(&lab).await, json!(["shop", "audit", "web"]));
-    assert_eq!(items(&lab, "namespaces").await[..2], before);
+    let after = items(&lab, "namespaces").await;
+    assert_eq!(after[0]["spec"]["resourceAllocation"]["cpuCores"], 0);
+    assert_eq!(after[1], before[1]);
     lab.assert_up_to_date().await;
 
     lab.palette
@@ -109,21 +111,20 @@ async fn only_the_bindings_that_a_document_added_are_removed() {
         lab.apply().await.unwrap();
         add(&lab, "rbacs", "audit", stored_binding("auditors")).await;
 
-        // The document names a binding that someone else has made, and then drops it again.
-        lab.fields["role_bindings"] = viewers(&["sales", "auditors"]);
+        lab.fields["role_bindings"] = viewers(&["sales"]);
         lab.apply().await.unwrap();
         assert_eq!(subjects(&lab).await, ["auditors", "sales"], "{annotations}");
 
-        lab.fields["role_bindings"] = json!([]);
+        lab.fields.as_object_mut().unwrap().remove("role_bindings");
         lab.apply().await.unwrap();
         assert_eq!(subjects(&lab).await, ["auditors"], "{annotations}");
-        assert_contains(lab.plan().await, &["W_BINDING_KEPT", "Group auditors"]);
+        assert_contains(lab.plan().await, &["Not managed", "Group auditors"]);
         lab.assert_up_to_date().await;
     }
 }
 
 #[tokio::test]
-async fn absent_keys_change_nothing_and_describe_exports_the_values() {
+async fn unmanaged_values_stay_and_describe_exports_them() {
     let mut lab = ProfilesFixture::start().await;
     let without = lab.fields.clone();
     lab.fields["namespaces"] = example_namespaces();
@@ -134,7 +135,8 @@ async fn absent_keys_change_nothing_and_describe_exports_the_values() {
     lab.apply().await.unwrap();
 
     lab.fields = without;
-    lab.assert_up_to_date().await;
+    lab.forget_managed_settings().await;
+    lab.assert_only_recorded().await;
     lab.fields["workers"][0]["size"] = json!(2);
     lab.apply().await.unwrap();
 
@@ -175,7 +177,7 @@ async fn saved_plan_does_not_cover_a_grant_that_was_revoked_since() {
 }
 
 #[tokio::test]
-async fn identical_binding_of_another_user_is_kept_with_a_warning() {
+async fn role_is_revoked_in_whichever_set_it_is() {
     let mut lab = ProfilesFixture::start().await;
     lab.fields["role_bindings"] = viewers(&["sales", "support"]);
     assert_contains(lab.plan().await, &["+ClusterRole view for Group sales"]);
@@ -184,9 +186,9 @@ async fn identical_binding_of_another_user_is_kept_with_a_warning() {
 
     lab.fields["role_bindings"] = viewers(&["sales"]);
     lab.apply().await.unwrap();
-    assert_eq!(subjects(&lab).await, ["sales", "support"]);
+    assert_eq!(subjects(&lab).await, ["sales"]);
 
-    // The record still has this grant.
+    // Another client moves the grant.
     lab.call(
         "PUT",
         "/config/rbacs",
@@ -194,21 +196,8 @@ async fn identical_binding_of_another_user_is_kept_with_a_warning() {
     )
     .await;
     lab.fields["role_bindings"] = json!([]);
-    assert_contains(
-        lab.apply().await.unwrap_err(),
-        &["cannot revoke", "Group sales"],
-    );
-}
-
-#[tokio::test]
-async fn removing_the_key_names_the_roles_that_stay() {
-    let mut lab = ProfilesFixture::start().await;
-    lab.fields["role_bindings"] = viewers(&["sales"]);
     lab.apply().await.unwrap();
-
-    lab.fields.as_object_mut().unwrap().remove("role_bindings");
-    lab.assert_up_to_date().await;
-    assert_contains(lab.plan().await, &["Group sales", "role_bindings: []"]);
+    assert_eq!(subjects(&lab).await, [""; 0]);
 }
 
 #[tokio::test]

@@ -7,6 +7,7 @@ use lifecycle_driver::{ApplyOptions, EventKind, PLAN_CHANGED};
 use crate::support::event_collection::differences_from_plan;
 use crate::support::event_collection::run_with_events;
 use crate::support::palette_fixture::start_palette_with_cluster;
+use crate::support::profiles_fixture::whole_kubernetes_values;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
 
@@ -106,7 +107,7 @@ async fn pools_are_updated_in_the_configured_update_order() {
     // If the update is interrupted after the first pool, the next run keeps the order.
     let mut newest = next.clone();
     let packs = &mut newest.cluster_profile.as_mut().unwrap().packs;
-    packs[0].values = Some("more: 1\n".into());
+    packs[0].values = Some(whole_kubernetes_values("more: 1\n"));
     newest.update_order = vec!["workers".into(), "canary".into()];
     let mut update = fixture.driver.apply(&newest, &approved);
     while let Some(event) = update.next().await {
@@ -120,10 +121,18 @@ async fn pools_are_updated_in_the_configured_update_order() {
     assert_eq!(rolled_pools(&events), ["workers", "canary"]);
     assert_eq!(fixture.driver.preview(&newest).await.unwrap().changes, []);
     let sent = write_summaries(&fixture.testbed);
-    let [.., last_change, end_of_record, end_of_approval] = &sent[..] else {
+    let [
+        ..,
+        last_change,
+        end_of_names,
+        end_of_record,
+        end_of_approval,
+    ] = &sent[..]
+    else {
         panic!("{sent:?}");
     };
     assert!(last_change.ends_with("/canary"), "{sent:?}");
+    assert!(end_of_names.ends_with("/metadata"), "{sent:?}");
     assert!(end_of_record.ends_with("/metadata"), "{sent:?}");
     assert!(end_of_approval.ends_with("/metadata"), "{sent:?}");
 }

@@ -74,7 +74,7 @@ async fn check_dropped_disk_size(annotations: &str) {
 }
 
 #[tokio::test]
-async fn label_of_another_client_is_a_difference_beside_a_label_of_palette() {
+async fn label_of_another_client_is_pruned_beside_a_label_of_palette() {
     let lab = ProfilesFixture::start().await;
     lab.set_rules(json!({"adds_labels": true}));
     lab.apply().await.unwrap();
@@ -85,7 +85,12 @@ async fn label_of_another_client_is_a_difference_beside_a_label_of_palette() {
     let metadata = json!({"name": "shop", "labels": metadata["labels"], "annotations": metadata["annotations"]});
     lab.call("PATCH", "/metadata", json!({"metadata": metadata}))
         .await;
-    assert_contains(lab.plan().await, &["team:other"]);
+    lab.assert_up_to_date().await;
+    let pruning = lab.driver.clone().prune(true);
+    assert_contains(
+        pruning.preview(&lab.document()).await.unwrap(),
+        &["team:other"],
+    );
 }
 
 #[tokio::test]

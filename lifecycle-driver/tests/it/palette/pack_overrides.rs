@@ -73,7 +73,7 @@ async fn values_file_and_typed_numbers_reach_palette() {
 
     let cluster = ClusterDocument::read(folder.path().join("cluster.yaml")).unwrap();
     lab.driver
-        .apply(&cluster, &ApplyOptions::new())
+        .apply(&cluster, &ApplyOptions::new().ignore_blockers(true))
         .await
         .unwrap();
     assert_eq!(
@@ -101,7 +101,7 @@ async fn text_that_is_no_mapping_is_accepted_only_if_palette_holds_it() {
         lab.assert_refused("`values` of pack \"nginx\"").await;
 
         lab.attach(json!({"uid": uid, "packValues": packs})).await;
-        lab.assert_up_to_date().await;
+        lab.assert_only_recorded().await;
     }
 }
 

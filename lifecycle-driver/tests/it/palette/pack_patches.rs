@@ -6,7 +6,7 @@ use lifecycle_driver::document::write;
 use lifecycle_driver::{ApplyOptions, ClusterDocument};
 use serde_json::{Value, json};
 
-use crate::support::profiles_fixture::{ProfilesFixture, RANGES, assert_contains};
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
 
 fn audit_patch(days: &str) -> Value {
     json!([{"name": "kubernetes", "patch": {"kubeadmconfig": {"apiServer": {"extraArgs": {"audit-log-maxage": days}}}}}])
@@ -80,8 +80,12 @@ async fn check_and_plan_warn_about_overrides_that_lose_or_miss_values() {
     let cases = [
         (
             "values",
-            json!(RANGES),
-            "drops `kubeadmconfig`, `pack.k8sHardening`",
+            json!(
+                published_values(&lab, "1.1.0")
+                    .await
+                    .replace("k8sHardening", "#")
+            ),
+            "drops `pack.k8sHardening`",
         ),
         (
             "values",
@@ -114,7 +118,9 @@ async fn patch_applies_on_top_of_values_unless_that_is_unsafe() {
         lab.assert_refused("`a.mtu`").await;
     }
     lab.fields["cluster_profile"]["packs"] = entry("a:\n  mtu: 1 # bytes\n");
-    lab.apply().await.unwrap();
+    lab.apply_with(ApplyOptions::new().ignore_blockers(true))
+        .await
+        .unwrap();
     assert_eq!(
         lab.pack_values("shop", "cni-calico"),
         "a:\n  mtu: 9000 # bytes\n"

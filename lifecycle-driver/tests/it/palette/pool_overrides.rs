@@ -63,7 +63,7 @@ async fn override_needs_approval_and_finishes_whether_or_not_palette_replaces_no
 }
 
 #[tokio::test]
-async fn omitted_or_reformatted_fields_replace_no_node_and_are_exported() {
+async fn unmanaged_or_reformatted_fields_replace_no_node_and_are_exported() {
     let mut lab = start_with_overrides().await;
     let written = lab.document();
     let nodes = node_uids(&lab).await;
@@ -71,8 +71,9 @@ async fn omitted_or_reformatted_fields_replace_no_node_and_are_exported() {
     lab.fields["pause_agent_upgrades"].take();
     lab.fields["control_plane"]["health_check_override"].take();
     lab.fields["workers"][0]["kubeadm_override"] = format!("# More pods\n{KUBEADM}").into();
-    lab.assert_up_to_date().await;
-    assert_contains(lab.plan().await, &["omits `health_check_override`"]);
+    lab.forget_managed_settings().await;
+    lab.assert_only_recorded().await;
+    assert_contains(lab.plan().await, &["Not managed", "health_check_override"]);
     lab.fields["workers"][0]["labels"] = json!({"tier": "gold"});
     lab.apply().await.unwrap();
     assert_eq!(node_uids(&lab).await, nodes);
@@ -209,11 +210,19 @@ async fn reverting_a_colleagues_pending_change_finishes() {
 }
 
 #[tokio::test]
-async fn describe_omits_an_override_that_has_a_credential() {
+async fn describe_hides_an_override_that_has_a_credential() {
     let mut lab = ProfilesFixture::start().await;
     lab.fields["workers"][0]["kubeadm_override"] = "registry:\n  password: Plum-7\n".into();
     lab.apply().await.unwrap();
 
+    let described = lab.driver.describe("shop").await.unwrap();
+    assert_eq!(
+        described.workers[0].kubeadm_override.as_deref(),
+        Some("********")
+    );
+    assert_eq!(lab.driver.preview(&described).await.unwrap().changes, []);
+
+    lab.forget_managed_settings().await;
     let described = lab.driver.describe("shop").await.unwrap();
     assert_eq!(described.workers[0].kubeadm_override, None);
     assert_eq!(lab.driver.preview(&described).await.unwrap().changes, []);

@@ -81,7 +81,10 @@ async fn ranges_come_from_the_effective_pack_values() {
         .await;
     lab.fields["cluster_profile"] = profile("10.244.0.0/16");
     lab.apply().await.unwrap();
-    for changed in [profile("10.245.0.0/16"), json!({"name": "base"})] {
+    for changed in [
+        profile("10.245.0.0/16"),
+        json!({"name": "base", "version": "latest"}),
+    ] {
         lab.fields["cluster_profile"] = changed;
         lab.assert_refused("set `network.pod_cidr: 10.244.0.0/16`")
             .await;

@@ -79,7 +79,9 @@ async fn start_with_surplus_pool() -> (ProfilesFixture, String) {
 async fn time_out_removal(lab: &ProfilesFixture, hostname: &str) {
     lab.testbed.region().lose_power_controller(hostname, true);
     let driver = impatient(&lab.driver);
-    let error = driver.apply(&lab.document(), &ApplyOptions::new()).await;
+    let error = driver
+        .apply(&lab.document(), &ApplyOptions::new().approve_repave(true))
+        .await;
     assert_eq!(error.unwrap_err().kind(), ErrorKind::Timeout);
 }
 
@@ -107,7 +109,9 @@ async fn plan_status_and_repeated_apply_know_the_machine_of_a_removed_pool() {
 #[tokio::test]
 async fn finished_removal_leaves_no_record_and_no_extra_request() {
     let (mut lab, old) = start_with_surplus_pool().await;
-    let applied = lab.driver.apply(&lab.document(), &ApplyOptions::new());
+    let applied = lab
+        .driver
+        .apply(&lab.document(), &ApplyOptions::new().approve_repave(true));
     let (applied, events) = run_with_events(applied).await;
     applied.unwrap();
     assert!(!format_events(&events).contains(UNVERIFIED));
@@ -178,7 +182,9 @@ async fn pool_is_removed_and_awaited_without_the_permission_to_record_its_machin
         forbid("PATCH", "/v1/spectroclusters/*/metadata"),
     );
 
-    let applied = lab.driver.apply(&lab.document(), &ApplyOptions::new());
+    let applied = lab
+        .driver
+        .apply(&lab.document(), &ApplyOptions::new().approve_repave(true));
     let (applied, events) = run_with_events(applied).await;
     applied.unwrap();
     assert_contains(format_events(&events), &["cannot record the machines"]);

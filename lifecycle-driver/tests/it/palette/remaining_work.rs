@@ -422,7 +422,8 @@ async fn record_precedes_the_change_and_an_unchanged_apply_writes_nothing() {
 
     let writes = write_summaries(&lab.testbed);
     assert!(
-        writes[0].contains("/metadata") && writes[1].contains("/clusterConfig"),
+        writes[..2].iter().all(|it| it.contains("/metadata"))
+            && writes[2].contains("/clusterConfig"),
         "{writes:?}"
     );
     lab.assert_up_to_date().await;

@@ -58,6 +58,12 @@ async fn deletion_of_a_pool_is_part_of_the_remainder() {
     lab.fields["control_plane"]["allow_workloads"] = true.into();
     lab.apply().await.unwrap();
     lab.fields["workers"] = json!([]);
+    // Storing the approval is a write, which a resumed run does not repeat.
+    let mut first = lab
+        .driver
+        .apply(&lab.document(), &ApplyOptions::new().approve_repave(true));
+    pause_at_event(&mut first, "workers (pool): deleting").await;
+    drop(first);
 
     let mut run = lab.driver.apply(&lab.document(), &ApplyOptions::new());
     pause_at_event(&mut run, "workers (pool): deleting").await;

@@ -36,8 +36,10 @@ async fn wait_for_an_unresponsive_cluster_agent_counts_toward_the_overall_timeou
         PackOverride::new("cni-calico").values("pack:\n  namespace: kube-system\nmanifests: {}\n"),
     );
     let began = testbed.clock().now();
-    let (applied, events) = run_with_events(driver.apply(&cluster, &ApplyOptions::new())).await;
+    let (applied, events) =
+        run_with_events(driver.apply(&cluster, &ApplyOptions::new().ignore_blockers(true))).await;
     let error = applied.unwrap_err();
+
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
     assert!(
         error

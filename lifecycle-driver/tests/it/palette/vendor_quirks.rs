@@ -21,6 +21,7 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::palette_fixture::{
     PaletteFixture, create_cluster, start_palette, start_palette_with_cluster,
 };
+use crate::support::profiles_fixture::whole_kubernetes_values;
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
 use crate::support::sample_documents::example_cluster;
@@ -91,9 +92,10 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
     assert_eq!(
         written_endpoints(&fixture, before),
         [
-            "metadata", "metadata", "workers", "profiles", "approve", "metadata", "metadata"
+            "metadata", "metadata", "metadata", "workers", "profiles", "approve", "metadata",
+            "metadata"
         ],
-        "the pool first, between the start and the end of the approval and of the rollout's record"
+        "the pool first, between the writes of the records"
     );
     assert_eq!(update.count_new_nodes(), [3, 0]);
 
@@ -142,9 +144,10 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         }
     }
     update.finish().await.unwrap();
-    // One write of the metadata sets the tags. The others record the approval and the two groups of requests, and the
-    // end of both records.
+    // One write of the metadata sets the tags. The others start and end the records of the approval, of the two groups
+    // of requests, and of the names that the document sets.
     let expected = [
+        "metadata",
         "metadata",
         "metadata",
         "metadata",
@@ -154,6 +157,7 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         "metadata",
         "clusterConfig",
         "workers",
+        "metadata",
         "metadata",
         "metadata",
     ];
@@ -207,7 +211,9 @@ async fn profile_update_waits_for_the_cluster_agent() {
     profile.packs.push(
         PackOverride::new("cni-calico").values("pack:\n  namespace: kube-system\nmanifests: {}\n"),
     );
-    let update = fixture.driver.apply(&document, &ApplyOptions::new());
+    let update = fixture
+        .driver
+        .apply(&document, &ApplyOptions::new().ignore_blockers(true));
     let (updated, events) = run_with_events(update).await;
     let took_s = updated.unwrap().duration_s;
     let is_reported = |event: &EventKind| matches!(event, EventKind::Step { message } if message.contains("agent"));
@@ -242,8 +248,10 @@ async fn pending_repave_approval_blocks_further_writes() {
     assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     let approved = unapproved.approve_repave(true);
     fixture.driver.apply(&next, &approved).await.unwrap();
-    // The metadata writes record the approval, remove it again, and end the record of the rollout.
-    let expected = ["metadata", "approve", "workers", "metadata", "metadata"];
+    // The metadata writes record the approval and the new label, remove the approval, and end the record of the rollout.
+    let expected = [
+        "metadata", "approve", "metadata", "workers", "metadata", "metadata",
+    ];
     assert_eq!(written_endpoints(&fixture, before), expected);
 }
 
@@ -328,11 +336,11 @@ impl Update {
 async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
     let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
-    let with = |text: &str| Some(format!("kubeadmconfig:\n{text}"));
+    let with = |old: &str, new: &str| Some(whole_kubernetes_values("").replace(old, new));
     let texts = [
-        with("  apiServer:\n    extraArgs:\n      profiling: \"false\"\n"),
-        with("  apiServer:\n    extraArgs:\n      profiling: \"true\"\n"),
-        with("  kubeletExtraArgs:\n    read-only-port: \"0\"\n"),
+        Some(whole_kubernetes_values("")),
+        with("profiling: \"false\"", "profiling: \"true\""),
+        with("max-pods: \"110\"", "max-pods: \"120\""),
     ];
     profile.packs[0].values.clone_from(&texts[0]);
     let fixture = start_palette_with_cluster(&document).await;
@@ -361,7 +369,9 @@ async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes(
     }
     let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
-    profile.packs[0].values = Some("region: \"{{.spectro.var.region}}\"\n".into());
+    profile.packs[0].values = Some(whole_kubernetes_values(
+        "region: \"{{.spectro.var.region}}\"\n",
+    ));
     for name in ["region", "motto"] {
         profile.variables.insert(name.into(), "west".into());
     }
@@ -498,7 +508,7 @@ async fn preflight_warns_about_constraints_that_palette_ignores() {
         let warnings = machines
             .problems
             .iter()
-            .filter(|it| it.code == "E_UNSUPPORTED");
+            .filter(|it| ["E_UNSUPPORTED", "E_UNSENT_CONSTRAINT"].contains(&&*it.code));
         warnings
             .map(|it| format!("{}: {} ({})", it.path, it.message, it.hint))
             .collect()

@@ -9,7 +9,7 @@ use sdk_transport::ErrorKind;
 use crate::support::event_collection::run_with_events;
 use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{
-    allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
+    allocated_hostnames, driver_and_client_with_key, lab_document, start_region, storage_pool,
 };
 
 fn redeploy_in_place_pool(size: u32, text: &str) -> PoolsDocument {
@@ -423,3 +423,20 @@ repeat_with_adopted_members!(
     apply_reports_a_machine_in_rescue_mode_instead_of_waiting_for_it,
     scale_command_overrides_the_pool_size_without_editing_the_document,
 );
+
+#[tokio::test]
+async fn deleting_a_document_refuses_pools_that_it_does_not_list() {
+    let (_testbed, driver, client) = start_region().await;
+    let mut file = lab_document(1, "jammy", "");
+    driver.apply(&file).await.unwrap();
+    let before = allocated_hostnames(&client).await;
+    "batch".clone_into(&mut file.document.pools[0].name);
+
+    let error = driver.destroy(&file).await.unwrap_err();
+    assert!(
+        error.to_string().contains("omits pools of \"lab\""),
+        "{error}"
+    );
+    assert_eq!(allocated_hostnames(&client).await, before);
+    assert_eq!(driver.delete("lab").await.unwrap().machines.len(), 1);
+}

@@ -70,6 +70,7 @@ fn palette_document(task: Task) -> ClusterDocument {
 fn cluster_api_document(task: Task) -> ClusterDocument {
     let mut cluster = palette_document(Task::Create);
     cluster.managed_by = ManagedBy::ClusterApi;
+    cluster.features = Default::default();
     cluster.image = Some(IMAGE.into());
     cluster.kubernetes_version = "1.33.5".parse().ok();
     cluster.control_plane.machines.availability_zones.clear();

@@ -27,7 +27,12 @@ use crate::support::simulated_time::{palette_driver, run_until, testbed_builder}
 const NOT_EDITS: [&str; 3] = ["/schema_version", "/name", "/managed_by"];
 
 /// Only a server knows whether the objects exist that a document names, and which machines are free.
-const SERVER_ERRORS: [&str; 3] = ["NOT_FOUND", "E_NOT_FOUND", "E_CAPACITY"];
+const SERVER_ERRORS: [&str; 4] = [
+    "NOT_FOUND",
+    "E_NOT_FOUND",
+    "E_CAPACITY",
+    "E_UNSENT_CONSTRAINT",
+];
 
 #[derive(Debug, Default, PartialEq)]
 struct PoolOutcome {
@@ -217,6 +222,7 @@ async fn palette_plans_and_runs_agree() {
 async fn cluster_api_plans_and_runs_agree() {
     let mut before = full_document();
     before["managed_by"] = "cluster_api".into();
+    before["features"].take();
     before["image"] = "custom/node".into();
     before["workers"][0]["machines"] = json!({"resource_pool": "default", "availability_zones": ["default", "zone-a"], "min_cpu": 4, "min_memory_mib": 8192});
     let start = async || FakeManagementCluster::start_in_region(&parse_cluster(&before), 120).await;

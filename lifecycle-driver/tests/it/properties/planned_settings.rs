@@ -81,6 +81,7 @@ async fn palette_writes_no_setting_that_the_plan_omits() {
 async fn cluster_api_writes_no_setting_that_the_plan_omits() {
     let mut before = full_document();
     before["managed_by"] = "cluster_api".into();
+    before["features"].take();
     before["image"] = "custom/node".into();
     before["workers"][0]["machines"] = before["control_plane"]["machines"].clone();
     let management = FakeManagementCluster::start_in_region(&parse_cluster(&before), 120).await;

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use crate::support::case_runners::check_async_property;
-use crate::support::profiles_fixture::{ProfilesFixture, RANGES, call, infra_packs, nginx};
+use crate::support::profiles_fixture::{ProfilesFixture, RANGES, call, infra_packs};
 use crate::support::request_history::write_requests;
 
 #[derive(Clone, Debug)]
@@ -38,6 +38,15 @@ fn random_profile() -> impl Strategy<Value = RandomProfile> {
     )
 }
 
+/// Several profiles can have one pack only under different display names.
+fn nginx_values(index: usize, replicas: u32) -> String {
+    format!("replicas: {replicas}\npack:\n  spectrocloud.com/display-name: nginx-{index}\n")
+}
+
+fn nginx(index: usize) -> Value {
+    json!([{"name": "nginx", "tag": "1.12.3", "values": nginx_values(index, 1)}])
+}
+
 /// Profile 0 is the cluster profile. The last pack of every profile is nginx.
 fn packs_of(index: usize, nginx: &Value) -> Value {
     let mut packs = if index == 0 {
@@ -53,10 +62,7 @@ async fn build_cluster(profiles: &[RandomProfile]) -> ProfilesFixture {
     let mut lab = ProfilesFixture::start().await;
     for (index, profile) in profiles.iter().enumerate() {
         let uid = lab
-            .publish(
-                &format!("p{index}@1.0.0"),
-                packs_of(index, &nginx("1.12.3")),
-            )
+            .publish(&format!("p{index}@1.0.0"), packs_of(index, &nginx(index)))
             .await;
         if index == 0 {
             lab.fields["cluster_profile"] = json!({"name": "p0"});
@@ -75,21 +81,17 @@ async fn build_cluster(profiles: &[RandomProfile]) -> ProfilesFixture {
         );
         let manifests = (0..profile.manifests)
             .map(|n| json!({"name": format!("m{n}"), "content": format!("of: {index}")}));
-        let values = if profile.overrides_values {
-            "replicas: 5\n"
-        } else {
-            "replicas: 1\n"
-        };
+        let values = nginx_values(index, if profile.overrides_values { 5 } else { 1 });
         let pack =
             json!({"name": "nginx", "values": values, "manifests": Value::from_iter(manifests)});
         lab.attach(json!({"uid": uid, "packValues": [pack], "variables": variables}))
             .await;
         if let Some(field) = profile.pending_update {
-            let mut edited = nginx("1.12.3");
+            let mut edited = nginx(index);
             edited[0][field] = json!(if field == "tag" {
-                "1.13.1"
+                "1.13.1".to_owned()
             } else {
-                "replicas: 2\n"
+                nginx_values(index, 2)
             });
             lab.edit_in_place(&uid, packs_of(index, &edited)).await;
         }
@@ -125,6 +127,7 @@ async fn stored_state(lab: &ProfilesFixture) -> Value {
         "palette-maas/profiles",
         "palette-maas/baselines",
         "palette-maas/rollout",
+        "palette-maas/managed",
     ] {
         annotations.as_object_mut().unwrap().remove(own);
     }
@@ -159,7 +162,7 @@ fn describe_edit_and_scale_preserve_everything_else() {
         assert_eq!(stored_state(&lab).await, expected);
 
         lab.fields = json!(lab.driver.describe("shop").await.unwrap());
-        lab.assert_up_to_date().await;
+        lab.assert_only_recorded().await;
         lab.fields["tags"] = json!(["team:shop"]);
         expected["labels"]["team"] = json!("shop");
         assert_apply_results_in(&lab, &expected).await;
@@ -180,7 +183,7 @@ fn describe_edit_and_scale_preserve_everything_else() {
 
             let before = lab.fields.clone();
             lab.fields.pointer_mut(&entry).unwrap()["packs"] =
-                json!([{"name": "nginx", "values": "replicas: 9\n"}]);
+                json!([{"name": "nginx", "values": nginx_values(index, 9)}]);
             if profile.pending_update.is_some() || profile.has_secret {
                 lab.assert_refused(if profile.has_secret {
                     "could erase"
@@ -190,11 +193,13 @@ fn describe_edit_and_scale_preserve_everything_else() {
                 .await;
                 lab.fields = before;
             } else {
-                expected["profiles"][&name]["packs"]["nginx"]["values"] = json!("replicas: 9\n");
+                expected["profiles"][&name]["packs"]["nginx"]["values"] =
+                    json!(nginx_values(index, 9));
                 assert_apply_results_in(&lab, &expected).await;
             }
         }
+        lab.forget_managed_settings().await;
         lab.fields["addon_profiles"] = json!([]);
-        lab.assert_up_to_date().await;
+        lab.assert_only_recorded().await;
     });
 }

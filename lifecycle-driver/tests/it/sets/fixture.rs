@@ -139,7 +139,7 @@ pub(super) fn cluster(workers: u32) -> Value {
 /// A cluster that uses the highest version of [`profile`].
 pub(super) fn cluster_on_latest_profile() -> Value {
     let mut document = cluster(1);
-    document["cluster_profile"] = json!({"name": "base"});
+    document["cluster_profile"] = json!({"name": "base", "version": "latest"});
     document
 }
 

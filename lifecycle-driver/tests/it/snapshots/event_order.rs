@@ -82,6 +82,7 @@ async fn record_lifecycle(back_end: BackEnd) -> Vec<String> {
         BackEnd::ClusterApi => {
             for document in [&mut cluster, &mut newer] {
                 document.managed_by = ManagedBy::ClusterApi;
+                document.features = Default::default();
                 document.control_plane.machines.availability_zones.clear();
                 document.workers[0].machines.availability_zones.clear();
             }

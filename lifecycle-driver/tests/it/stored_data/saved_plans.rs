@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use lifecycle_core::spec;
 use lifecycle_driver::{ApplyOptions, ClusterDocument, PLAN_CHANGED};
+use serde_json::json;
 
 use super::fixture::{edit_plan, read, read_field, read_plan};
 use crate::support::profiles_fixture::ProfilesFixture;
@@ -91,4 +92,39 @@ async fn stored_cluster_plan_replaces_only_the_nodes_that_it_names() {
     for planned in &plan.lost {
         assert!(nodes.iter().all(|it| it.uid != planned.uid), "{planned:?}");
     }
+}
+
+#[tokio::test]
+async fn plan_without_the_field_prune_has_the_defaults_of_its_release() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["role_bindings"] =
+        json!([{"role": "view", "subjects": [{"kind": "Group", "name": "sales"}]}]);
+    lab.apply().await.unwrap();
+    let cluster = lab.palette.cluster("shop");
+    cluster.set_tags(&["env:lab".to_owned()]).await.unwrap();
+    lab.fields["role_bindings"].take();
+
+    // That release removed other clients' tags, and kept the roles of an omitted `role_bindings`.
+    let preview = lab
+        .driver
+        .clone()
+        .prune(true)
+        .preview(&lab.document())
+        .await;
+    let plan = edit_plan(preview.unwrap().agreement.unwrap(), |plan| {
+        plan.prune = None;
+        plan.settings
+            .as_mut()
+            .unwrap()
+            .retain(|path, _| !path.starts_with("role_bindings"));
+    });
+    let driver = lab.driver.clone().plan(&plan);
+    driver
+        .apply(&lab.document(), &ApplyOptions::new())
+        .await
+        .unwrap();
+
+    let described = lab.driver.describe("shop").await.unwrap();
+    assert!(described.tags.is_empty() && described.role_bindings.is_some());
+    assert_eq!(lab.apply().await.unwrap().changes.len(), 1);
 }

@@ -7,7 +7,7 @@ use lifecycle_core::spec::tree::Node;
 use lifecycle_driver::document::read_tree;
 use serde_json::{Value, json};
 
-use crate::support::profiles_fixture::example_addon;
+use crate::support::profiles_fixture::{example_addon, whole_kubernetes_values};
 use crate::support::sample_documents::EXAMPLE;
 use crate::support::schema_fields::schema_field_paths;
 
@@ -151,9 +151,7 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
         )],
         "/cluster_profile/packs/*/values" => vec![(
             "/cluster_profile/packs/0/values",
-            json!(
-                "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n  more: 1\n"
-            ),
+            json!(whole_kubernetes_values("more: 1\n")),
         )],
         "/cluster_profile/variables" => {
             vec![("/cluster_profile/variables", json!({"region": "east"}))]
@@ -255,6 +253,9 @@ pub(crate) fn with_changed_field(
         .find(|pool| field.starts_with(pool));
     let place = pool.unwrap_or_default().replace('*', "0");
     let mut document = document.clone();
+    if field.starts_with("/features") && document["features"].is_null() {
+        document["features"] = full_document()["features"].take();
+    }
     for (pointer, value) in sample_change(&document, field, profile_uid) {
         set_at_pointer(&mut document, &format!("{place}{pointer}"), value);
     }

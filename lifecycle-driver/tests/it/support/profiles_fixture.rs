@@ -14,6 +14,16 @@ use super::simulated_time::{palette_client, palette_driver, testbed_builder};
 pub(crate) const RANGES: &str =
     "pack:\n  podCIDR: 10.244.0.0/16\n  serviceClusterIpRange: 10.96.0.0/12\n";
 
+/// The whole values of the simulator's Kubernetes 1.32 pack, followed by `more`.
+pub(crate) fn whole_kubernetes_values(more: &str) -> String {
+    let catalog =
+        include_str!("../../../../simulated-servers/testbed/src/palette/catalog/kubernetes.yaml");
+    let lines = catalog
+        .split_inclusive('\n')
+        .filter(|line| !line.contains("@since"));
+    lines.collect::<String>().replace(" @before 1.33", "") + more
+}
+
 pub(crate) fn infra_packs(kubernetes_values: &str) -> Value {
     json!([
         {"name": "ubuntu-maas", "tag": "22.04"},
@@ -120,10 +130,32 @@ impl ProfilesFixture {
 
     /// Applies the document. Afterwards, the request history contains only this run.
     pub(crate) async fn apply(&self) -> Result<AppliedCluster, Error> {
+        self.apply_with(ApplyOptions::new()).await
+    }
+
+    pub(crate) async fn apply_with(&self, options: ApplyOptions) -> Result<AppliedCluster, Error> {
         self.testbed.history().clear();
-        self.driver
-            .apply(&self.document(), &ApplyOptions::new())
+        self.driver.apply(&self.document(), &options).await
+    }
+
+    /// Checks that `apply` only records what the document names, and then has nothing to write.
+    pub(crate) async fn assert_only_recorded(&self) {
+        assert_eq!(self.apply().await.unwrap().changes, []);
+        let writes = write_summaries(&self.testbed);
+        assert!(
+            writes.iter().all(|it| it.ends_with("/metadata")),
+            "{writes:?}"
+        );
+        self.assert_up_to_date().await;
+    }
+
+    /// Makes the cluster's present settings those of another client.
+    pub(crate) async fn forget_managed_settings(&self) {
+        let cluster = self.palette.cluster("shop");
+        cluster
+            .set_own_annotation("palette-maas/managed", Some("[]"))
             .await
+            .unwrap();
     }
 
     pub(crate) async fn assert_up_to_date(&self) {

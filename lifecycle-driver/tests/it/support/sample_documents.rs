@@ -22,6 +22,7 @@ pub(crate) fn small_cluster_api_cluster(name: &str, workers: u32) -> ClusterDocu
     let (mut small, _) = example_cluster();
     small.name = name.to_owned();
     small.managed_by = ManagedBy::ClusterApi;
+    small.features = Default::default();
     small.control_plane.size = 1;
     small.control_plane.machines.availability_zones.clear();
     let pool = &mut small.workers[0];
@@ -34,6 +35,7 @@ pub(crate) fn edge_cluster() -> ClusterDocument {
     let (mut edge, _) = example_cluster();
     edge.name = "edge".to_owned();
     edge.managed_by = ManagedBy::ClusterApi;
+    edge.features = Default::default();
     edge.control_plane.size = 1;
     edge.control_plane.machines.availability_zones.clear();
     edge.workers[0].machines = edge.control_plane.machines.clone();

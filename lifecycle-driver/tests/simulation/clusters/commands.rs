@@ -140,6 +140,10 @@ impl Session {
         let mut driver =
             driver
                 .without_maas(access == Access::WithoutMaas)
+                .prune(
+                    command == Command::SavePruningPlan
+                        || matches!(command, Command::Apply(apply) if apply.prune),
+                )
                 .gateway_manifest(lab.folder.path().join("gateway-manifest.yaml"))
                 .fail_fast(connection.process.is_multiple_of(3))
                 .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
@@ -325,7 +329,7 @@ impl Session {
                 })
                 .await
             }
-            Command::SavePlan(Subject::Cluster) => self.save_plan(
+            Command::SavePlan(Subject::Cluster) | Command::SavePruningPlan => self.save_plan(
                 Command::Apply(Apply::default()),
                 self.plan(driver.preview(cluster)).await?.agreement,
             ),

@@ -83,6 +83,7 @@ async fn remove_blockers(lab: &Lab) {
         OtherAction::RestoreBmcs,
         OtherAction::Unlock(0),
         OtherAction::EndMaintenance(0),
+        OtherAction::RestoreArchitecture(0),
     ] {
         while try_action(lab, action).await {}
     }
@@ -184,7 +185,7 @@ async fn converge_gateway(lab: &Lab, users: &mut Users) {
     let document = lab.document(Subject::Gateway);
     lab.trace.record_all(
         lab.checker()
-            .check_matches(Subject::Gateway, &document, false),
+            .check_matches(Subject::Gateway, &document, false, false),
     );
     users.run(APPLY_GATEWAY).await;
     lab.checker().check_last_plan_was_empty();
@@ -197,7 +198,7 @@ async fn converge_cluster(lab: &Lab, users: &mut Users) {
     let document = lab.document(Subject::Cluster);
     lab.trace.record_all(
         lab.checker()
-            .check_matches(Subject::Cluster, &document, false),
+            .check_matches(Subject::Cluster, &document, false, false),
     );
     users.run(APPLY).await;
     lab.checker().check_last_plan_was_empty();

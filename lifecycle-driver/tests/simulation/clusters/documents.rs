@@ -10,10 +10,22 @@ use crate::edits::{Edit, Field, set};
 pub(super) const ACCOUNT: &str = "shop-account";
 pub(super) const WORKERS: &str = "workers";
 pub(super) const INFRA_PROFILE: &str = "maas-infra";
+pub(super) const LATEST_INFRA: &str = "1.1.0";
 /// The add-on profile that the documents name.
 pub(super) const ADD_ON: &str = "ingress";
 const PROXY: &str = "http://proxy.lab.test:3128";
-const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test";
+/// Has most keys of the pack `cni-calico`.
+const CALICO_VALUES: &str = "\
+pack:
+  namespace: kube-system
+manifests:
+  calico:
+    encapsulationType: CALICO_IPV4POOL_VXLAN
+    encapsulationMode: Always
+    vethMtu: 1400
+    logLevel: info
+";
+pub(super) const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test";
 
 /// What a document describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -77,7 +89,6 @@ fn machine_fields(parent: &str) -> Vec<Field> {
         ("min_disk_gb", 1, json!([65, 100])),
         ("min_memory_mib", 2, json!([8192, 10_000])),
         ("resource_pool", 1, json!(["default", "pool-a"])),
-        ("spread_by", 1, json!(["rack-", null])),
         ("tags", 1, json!([["ssd"], null, null])),
     ];
     below(&format!("{parent}/machines"), fields)
@@ -90,16 +101,12 @@ fn pool_fields(pool: &str) -> Vec<Field> {
             2,
             json!([{"lab.test/owner": "shop"}, {}, null]),
         ),
-        ("drain_deadline_s", 1, json!([60])),
-        ("erase", 1, json!(["quick"])),
         (
             "health_check_override",
             2,
             json!(["maxUnhealthy: 100%\n", "", null]),
         ),
         ("labels", 2, json!([{"lab.test/tier": "gold"}, null])),
-        ("max_unhealthy", 1, json!([1])),
-        ("on_drain_deadline", 1, json!(["force"])),
         ("on_no_spare", 1, json!(["refuse", "wait"])),
         ("rolling_update", 2, json!(["contract_first", null])),
         ("taints/*/effect", 1, json!(["PreferNoSchedule"])),
@@ -107,6 +114,18 @@ fn pool_fields(pool: &str) -> Vec<Field> {
         ("taints/*/value", 1, json!(["no"])),
     ];
     [below(pool, fields), machine_fields(pool)].concat()
+}
+
+/// The fields of a pool that Palette ignores.
+fn ignored_fields(pool: &str) -> Vec<Field> {
+    let fields = [
+        ("drain_deadline_s", 1, json!([60])),
+        ("erase", 1, json!(["quick"])),
+        ("machines/spread_by", 1, json!(["rack-"])),
+        ("max_unhealthy", 1, json!([1])),
+        ("on_drain_deadline", 1, json!(["force"])),
+    ];
+    below(pool, fields)
 }
 
 fn network_fields() -> Vec<Field> {
@@ -159,7 +178,7 @@ fn access_fields() -> Vec<Field> {
     below("", fields)
 }
 
-/// The fields that a running cluster can change, or that Palette ignores.
+/// The fields that a running cluster can change.
 pub(super) fn cluster_fields() -> Vec<Field> {
     let calico = |key: &str, value: &str| json!({"manifests": {"calico": {key: value}}});
     let kubeadm = |section: &str| json!({"kubeadmconfig": {section: {"v": "high"}}});
@@ -226,7 +245,7 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         (
             "cluster_profile/packs/*/values",
             3,
-            json!(["mtu: 1400\n", "mtu: 9000\n"]),
+            json!([CALICO_VALUES, CALICO_VALUES.replace("1400", "9000")]),
         ),
         ("cluster_profile/scope", 1, json!(["tenant", null])),
         (
@@ -234,7 +253,11 @@ pub(super) fn cluster_fields() -> Vec<Field> {
             2,
             json!([{"region": "east"}, {"region": "west"}]),
         ),
-        ("cluster_profile/version", 12, json!(["1.1.0"])),
+        (
+            "cluster_profile/version",
+            12,
+            json!([LATEST_INFRA, LATEST_INFRA, "latest", null]),
+        ),
         ("control_plane/allow_large_control_plane", 1, json!([true])),
         ("control_plane/allow_workloads", 1, json!([true, false])),
         ("control_plane/size", 4, json!([3, 3, 3, 1])),
@@ -330,7 +353,7 @@ pub(super) fn cluster_fields() -> Vec<Field> {
     .concat()
 }
 
-/// The fields that are fixed when the cluster is created, and the values that this region cannot provide.
+/// The fields that are fixed when the cluster is created or that Palette ignores, and the values that this region cannot provide.
 pub(super) fn fixed_cluster_fields() -> Vec<Field> {
     let fields = [
         ("addon_profiles/*/packs/*/tag", 1, json!(["1.12.3"])),
@@ -348,6 +371,7 @@ pub(super) fn fixed_cluster_fields() -> Vec<Field> {
         ("cloud_account/name", 1, json!(["second-account"])),
         ("cluster_profile/name", 1, json!(["missing"])),
         ("cluster_profile/packs/*/tag", 1, json!(["3.29.0"])),
+        ("cluster_profile/packs/*/values", 1, json!(["mtu: 1400\n"])),
         ("control_plane/in_memory", 1, json!([true])),
         ("control_plane/name", 1, json!(["masters"])),
         ("control_plane/on_vm_hosts", 1, json!([true])),
@@ -370,7 +394,13 @@ pub(super) fn fixed_cluster_fields() -> Vec<Field> {
         ("workers/*/on_vm_hosts", 1, json!([true])),
         ("workers/*/size", 2, json!([50])),
     ];
-    [below("", fields), network_fields()].concat()
+    [
+        below("", fields),
+        network_fields(),
+        ignored_fields("/control_plane"),
+        ignored_fields("/workers/*"),
+    ]
+    .concat()
 }
 
 /// The fields that become pack values when a gateway is installed.
@@ -395,6 +425,7 @@ pub(super) fn gateway_fields() -> Vec<Field> {
         ("description", 1, json!(["Rack 12"])),
         ("domain", 1, json!(["lab.test", "maas"])),
         ("kubernetes_version", 1, json!(["1.32.8", null])),
+        ("machines/spread_by", 1, json!(["rack-", null])),
         ("managed_by", 1, json!(["palette", null])),
         ("node_affinity", 1, json!([true, null])),
         ("ntp_servers", 6, json!([["ntp.lab.test"], null])),

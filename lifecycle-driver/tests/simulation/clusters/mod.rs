@@ -6,6 +6,7 @@ mod convergence;
 mod documents;
 mod lab;
 mod other_people;
+mod own_settings;
 mod profiles;
 mod steps;
 

@@ -3,7 +3,7 @@
 use http::Method;
 use lifecycle_core::MachineSet;
 use lifecycle_driver::Driver;
-use maas_client::CreateTag;
+use maas_client::{CreateTag, MachineUpdate};
 use palette_client::{
     BindingType, ClusterHandle, NamespaceLimits, NamespaceOptions, NamespacesOptions, Rbac,
     RbacOptions, RbacsOptions, RoleBindingOptions, RoleKind, SubjectOptions, SubjectType,
@@ -80,7 +80,8 @@ fn target(lab: &Lab, action: OtherAction) -> Option<MachineSummary> {
             lab.pick(index, |it| it.status == "Deployed" && node_of(it).is_some())
         }
         EndMaintenance(index) => lab.pick(index, |it| it.tags.iter().any(|it| it == MAINTENANCE)),
-        AllocateAsOtherUser(index) | FailDeployment(index) => {
+        RestoreArchitecture(index) => lab.pick(index, |it| it.architecture.starts_with("arm64")),
+        AllocateAsOtherUser(index) | FailDeployment(index) | ChangeArchitecture(index) => {
             lab.pick(index, |it| it.status == "Ready" && it.pool == "default")
         }
         _ => None,
@@ -99,6 +100,7 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
     match action {
         Customize => customize(lab, cluster.as_ref()?).await?,
         CustomizeAddOn => customize_add_on(lab, cluster.as_ref()?).await?,
+        Set(setting) => Box::pin(setting.write(lab, cluster.as_ref()?)).await?,
         Resize(size) => config()?.node_pool(WORKERS).resize(size).await.ok()?,
         UpgradeProfile => {
             let versions = lab.testbed.palette().profile_versions();
@@ -162,6 +164,17 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
                 .allocate(&target?.system_id, OTHER_USER, OTHER_USER)
                 .ok()?,
         ),
+        ChangeArchitecture(_) | RestoreArchitecture(_) => {
+            let architecture = if matches!(action, ChangeArchitecture(_)) {
+                "arm64/generic"
+            } else {
+                "amd64/generic"
+            };
+            machine()?
+                .update(&MachineUpdate::new().architecture(architecture))
+                .await
+                .ok()?;
+        }
         FailDeployment(_) => region.fail_next_deploy(&target?.hostname, "a cable is loose"),
         LoseWorkerBmc(_) | LoseGatewayBmc(_) => {
             region.lose_power_controller(&target?.hostname, true);

@@ -8,6 +8,7 @@ use testbed::palette::Trouble;
 use super::documents::{
     Subject, cluster_fields, fixed_cluster_fields, gateway_fields, gateway_pack_fields,
 };
+use super::own_settings::OwnSetting;
 use super::profiles::profile_fields;
 use crate::callers::Caller;
 use crate::edits::Edit;
@@ -142,6 +143,7 @@ pub(crate) enum Command {
     Apply(Apply),
     ApplyGateway(Apply),
     SavePlan(Subject),
+    SavePruningPlan,
     SaveDeletionPlan,
     /// Runs the command of the last saved plan, with the document of that time.
     RunSavedPlan,
@@ -206,12 +208,19 @@ pub(crate) struct Apply {
     pub(super) approve: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub(super) max_lost: Option<u32>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) prune: bool,
 }
 
 impl Apply {
     pub(super) const APPROVED: Self = Self {
         approve: true,
         max_lost: None,
+        prune: false,
+    };
+    pub(super) const PRUNING: Self = Self {
+        prune: true,
+        ..Self::APPROVED
     };
 }
 
@@ -224,6 +233,8 @@ pub(crate) enum OtherAction {
     Customize,
     /// Overrides a value and a variable of the add-on that the document lists, and attaches a manifest to its pack.
     CustomizeAddOn,
+    /// Changes a setting for which a document has a field.
+    Set(OwnSetting),
     Resize(u32),
     /// Selects the newer cluster profile, which leaves a repave pending.
     UpgradeProfile,
@@ -242,6 +253,9 @@ pub(crate) enum OtherAction {
     EndMaintenance(usize),
     AllocateAsOtherUser(usize),
     FailDeployment(usize),
+    /// Makes a free machine an arm64 machine, which no document accepts.
+    ChangeArchitecture(usize),
+    RestoreArchitecture(usize),
     /// Makes the BMC of a worker unreachable, so that MAAS cannot release its machine.
     LoseWorkerBmc(usize),
     LoseGatewayBmc(usize),
@@ -314,8 +328,8 @@ fn commands() -> Vec<Source<Command>> {
     use Command::*;
     let limited = |limit| {
         Apply(self::Apply {
-            approve: true,
             max_lost: Some(limit),
+            ..self::Apply::APPROVED
         })
     };
     vec![
@@ -335,6 +349,7 @@ fn commands() -> Vec<Source<Command>> {
                 RunSavedPlan,
             ],
         ),
+        one_of(3, &[Apply(self::Apply::PRUNING), SavePruningPlan]),
         one_of(4, &[Scale(1), Scale(2), Scale(3)]),
         one_of(4, &[Service]),
         one_of(3, &[Repair(None), Repair(Some(0)), Repair(Some(1))]),
@@ -391,6 +406,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
     ];
     vec![
         one_of(4, &[Customize, CustomizeAddOn]),
+        one_of(8, &OwnSetting::ALL.map(Set)),
         one_of(3, &[Resize(1), Resize(3)]),
         one_of(4, &[UpgradeProfile, ApproveRepave]),
         on_machine(2, &[DeleteNode]),
@@ -408,6 +424,7 @@ fn other_actions() -> Vec<Source<OtherAction>> {
         ),
         on_machine(2, &[AllocateAsOtherUser]),
         on_machine(2, &[FailDeployment]),
+        on_machine(2, &[ChangeArchitecture, RestoreArchitecture]),
         on_machine(
             2,
             &[

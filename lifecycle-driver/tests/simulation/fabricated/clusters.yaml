@@ -75,7 +75,7 @@ planned_losses:
   - start: {}
     steps: [{do: {edit: {field: ntp_servers, to: [ntp.lab.test]}}}, {do: {forge: &idle {command: *approved}}}]
 planned_settings:
-  - start: {}
+  - start: {document: [{field: ntp_servers, to: [time.lab.test]}]}
     steps: [{do: {forge: *sets_ntp}}]
 named_nodes_leave:
   - start: {}

@@ -23,14 +23,15 @@ async fn backup_restore_scan_and_log_download_succeed() {
         .wait_backup(&request, &wait_options())
         .await
         .unwrap();
-    cluster
-        .set_backup_policy(&policy.clone().schedule("0 1 * * *"))
-        .await
-        .unwrap();
-    cluster
-        .set_backup_policy(&policy.schedule("0 2 * * *"))
-        .await
-        .unwrap();
+    assert!(completed.content.as_ref().unwrap().include_all_disks);
+    // A new policy includes volumes, and an existing one keeps its value.
+    for (passed, expected) in [(None, true), (Some(false), false), (None, false)] {
+        let mut policy = policy.clone().schedule("0 2 * * *");
+        policy.include_all_disks = passed;
+        cluster.set_backup_policy(&policy).await.unwrap();
+        let config = cluster.backups().await.unwrap().unwrap().spec.config;
+        assert_eq!(config.unwrap().include_all_disks, expected);
+    }
     let options = RestoreOptions::new()
         .backup_name(&completed.backups[0].name)
         .backup_request_uid(&request)

@@ -83,12 +83,20 @@ async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
     assert_eq!(rbacs[0].spec.bindings[0].subjects[0].name, "sre");
 
     assert_eq!(workspaces.backups(&uid).await.unwrap(), None);
-    for schedule in ["0 1 * * *", "0 2 * * *"] {
-        let backup = BackupPolicy::new()
+    for (schedule, passed, includes_volumes) in [
+        ("0 0 * * *", None, true),
+        ("0 1 * * *", Some(false), false),
+        ("0 2 * * *", None, false),
+    ] {
+        let mut backup = BackupPolicy::new()
             .location_uid(testbed.palette().backup_location_uid())
             .schedule(schedule);
+        backup.include_all_disks = passed;
         let policy = WorkspaceBackupPolicy::new().backup(backup);
         workspaces.set_backup_policy(&uid, &policy).await.unwrap();
+        let backups = workspaces.backups(&uid).await.unwrap().unwrap();
+        let backup = backups.spec.config.unwrap().backup.unwrap();
+        assert_eq!(backup.include_all_disks, includes_volumes);
     }
     let backups = workspaces.backups(&uid).await.unwrap().unwrap();
     let config = backups.spec.config.unwrap();

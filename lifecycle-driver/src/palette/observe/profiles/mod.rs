@@ -1,10 +1,11 @@
 //! Reads the profiles of a cluster, and selects the profile for each entry of a document.
 
+mod kept_overrides;
 pub(crate) mod patches;
 pub(crate) mod pending_update;
 pub(crate) mod versions;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use lifecycle_core::Code;
@@ -14,13 +15,18 @@ use palette_client::{
 };
 use sdk_transport::{Error, ErrorKind, Secret, Suggestion, environment, message};
 
+use self::kept_overrides::add_kept_overrides;
 use self::patches::{expand_patches, without_masks};
 use self::pending_update::find_removed_overrides;
 use self::versions::unwritten_version_warning;
 use self::versions::{ProfileVersion, list_versions, parse_version};
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::store::cluster::{ClusterDetails, StoredCluster, Variable};
+use crate::palette::store::managed_settings::ManagedSettings;
+use crate::palette::store::ownership::Ownership;
 use crate::palette::store::packs::{add_cidrs_to_pack_overrides, published_packs};
+use crate::palette::store::packs::{desired_pack_values, same_pack_values};
+use crate::palette::store::password_digest::{digest_masked_packs, password_key};
 use crate::palette::store::profiles::scope_of;
 use crate::palette::store::profiles::{
     AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key,
@@ -51,7 +57,13 @@ pub(crate) async fn fetch_attached_profiles(
                 .collect()
         };
         let variables: Option<Vec<_>> = details.variables.as_ref().map(of_profile);
-        let names = variables.iter().flatten().map(|variable| &*variable.name);
+        let passwords: Vec<_> = copy
+            .packs
+            .iter()
+            .map(|pack| password_key(&pack.name))
+            .collect();
+        let names = variables.iter().flatten().map(|variable| &variable.name);
+        let names = names.chain(&passwords).map(String::as_str);
         AttachedProfile {
             cluster_uid: stored.uid.clone(),
             cluster_name: stored.name.clone(),
@@ -92,7 +104,9 @@ pub(crate) async fn resolve_profiles(
     context: &Context,
     document: &ClusterDocument,
     attached: Vec<AttachedProfile>,
+    record: Option<ManagedSettings>,
 ) -> Result<ObservedProfiles, Error> {
+    let ownership = Ownership::new(record, &context.limits);
     let mut observed = ObservedProfiles {
         unlisted: attached,
         ..ObservedProfiles::default()
@@ -106,9 +120,12 @@ pub(crate) async fn resolve_profiles(
         let attached = position_of_attached(&entry, document, &observed.unlisted);
         let attached = attached.map(|index| observed.unlisted.remove(index));
         match catalog.select_for_run(&entry, attached.as_ref()).await? {
-            Ok(profile) => observed
-                .resolved
-                .push(resolve(context, document, entry, profile, attached).await?),
+            Ok(profile) => observed.resolved.push(
+                Box::pin(resolve(
+                    context, document, entry, profile, attached, &ownership,
+                ))
+                .await?,
+            ),
             Err(problem) => observed.missing.push(problem),
         }
     }
@@ -179,6 +196,13 @@ fn latest_written<'a>(context: &'a Context, name: &str, scope: ProfileScope) -> 
         .max_by_key(|version| parse_version(version))
 }
 
+/// Returns whether an entry without a version leaves the attached one.
+fn follows_latest(context: &Context, entry: &ProfileEntry, attached: &AttachedProfile) -> bool {
+    let is_applied_too =
+        latest_written(context, &attached.source.metadata.name, attached.scope()).is_some();
+    entry.follows_latest || is_applied_too || context.limits.follows_first_release()
+}
+
 /// Warns if the cluster stays on a version that the documents of the set have withdrawn.
 fn check_version_is_written(
     context: &Context,
@@ -222,6 +246,7 @@ async fn resolve(
     mut entry: ProfileEntry,
     mut profile: ClusterProfile,
     attached: Option<AttachedProfile>,
+    ownership: &Ownership,
 ) -> Result<ResolvedProfile, Error> {
     let palette = &context.palette;
     let planned = find_planned(context, &profile.metadata.uid);
@@ -241,10 +266,11 @@ async fn resolve(
     let mut removed_overrides = Vec::new();
     if let Some(pending) = pending {
         removed_overrides = Box::pin(find_removed_overrides(
-            palette,
+            context,
             document,
             entry.clone(),
             pending,
+            ownership,
         ))
         .await?;
         profile.spec.published = Some(pending.copy.clone());
@@ -252,14 +278,11 @@ async fn resolve(
 
     let editable = without_masks(&profile, &context.written_profiles);
     let mut value_problems =
-        expand_patches(palette, &mut entry, &editable, attached.as_ref()).await?;
+        expand_patches(context, &mut entry, &editable, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|problem| problem.is_error() || pending.is_none());
     value_problems.extend(check_version_is_written(context, &entry, &profile));
     value_problems.extend(unpublished);
-    if !entry.is_addon() {
-        add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);
-    }
 
     let definitions = match same {
         Some(same) => same.variables.clone(),
@@ -277,6 +300,37 @@ async fn resolve(
         }
     };
 
+    let named_packs: BTreeSet<_> = entry
+        .desired
+        .packs
+        .iter()
+        .map(|own| own.name.clone())
+        .collect();
+    let mut without_kept = entry.clone();
+    if let Some(attached) = attached.as_ref().filter(|_| pending.is_none()) {
+        value_problems
+            .extend(add_kept_overrides(palette, &mut entry, &profile, attached, ownership).await?);
+    }
+    let variables = attached
+        .iter()
+        .flat_map(|attached| &attached.variables)
+        .chain(&definitions)
+        .flatten();
+    let variables: Vec<&Variable> = variables.collect();
+    let add_ranges = |entry: &mut ProfileEntry| {
+        add_ranges(entry, document, &editable, attached.as_ref(), &variables)
+    };
+    add_ranges(&mut without_kept);
+    value_problems.extend(add_ranges(&mut entry));
+
+    // An override that has only the document's ranges is not another client's.
+    let kept_packs = published_packs(&profile).iter().filter(|pack| {
+        let [with, without] =
+            [&entry, &without_kept].map(|entry| desired_pack_values(pack, Some(&entry.desired)));
+        !same_pack_values(with, without)
+    });
+    let kept_packs = kept_packs.map(|pack| pack.name.clone()).collect();
+
     let manifests = if same.is_none() && planned.is_none() {
         ignore_error_kinds(
             UNREADABLE,
@@ -287,6 +341,14 @@ async fn resolve(
     };
 
     Ok(ResolvedProfile {
+        password_digests: same
+            .map(|same| {
+                digest_masked_packs(&entry.desired, &named_packs, &same.cluster_uid, &same.copy)
+            })
+            .unwrap_or_default(),
+        named_packs,
+        kept_packs,
+        ownership: ownership.clone(),
         manifests,
         secrets: read_secrets(palette, &entry),
         skips_pending_update: pending.is_some(),
@@ -298,6 +360,33 @@ async fn resolve(
         profile,
         definitions,
         attached,
+    })
+}
+
+/// Copies the document's ranges into the cluster profile. Warns if the cluster lacks an address family of the profile.
+fn add_ranges(
+    entry: &mut ProfileEntry,
+    document: &ClusterDocument,
+    profile: &ClusterProfile,
+    attached: Option<&AttachedProfile>,
+    variables: &[&Variable],
+) -> Option<Problem> {
+    if entry.is_addon() {
+        return None;
+    }
+    let own = entry.desired.variables.clone();
+    let mut values: Vec<_> = own
+        .iter()
+        .map(|(name, value)| (&**name, &**value))
+        .collect();
+    for variable in variables {
+        values.push((&variable.name, variable.effective_value()));
+    }
+
+    let running = attached.map(|attached| &*attached.copy.packs);
+    add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, profile, running, &values).then(|| {
+        let message = "the Kubernetes pack has a dual-stack range, but the cluster keeps the one range in `network`";
+        Problem::new(Code::LeftOut, "/network", message).hint("to get both address families, create a new cluster")
     })
 }
 
@@ -392,9 +481,11 @@ impl Catalog<'_> {
         }
 
         let current = attached.filter(|attached| is_version_of(attached, entry));
-        if let Some(current) = current
-            .filter(|attached| desired.version.as_ref() == Some(&attached.copy.profile_version))
-        {
+        let is_selected = |attached: &&AttachedProfile| match &desired.version {
+            Some(version) => *version == attached.copy.profile_version,
+            None => !follows_latest(context, entry, attached),
+        };
+        if let Some(current) = current.filter(is_selected) {
             return Ok(Ok(current.source.clone()));
         }
 

@@ -1,12 +1,14 @@
 //! Turns the pack edits in a cluster document into complete pack values, which is all that later steps see.
 
-use palette_client::{Client, ClusterProfile, PackType, has_masked_value};
+use palette_client::{ClusterProfile, PackType, has_masked_value};
 use sdk_transport::Error;
 
 use crate::Problem;
+use crate::palette::context::Context;
 use crate::palette::store::packs::{published_packs, same_pack_values};
 use crate::palette::store::profile_values::ValuesEntry;
 use crate::palette::store::profiles::{AttachedProfile, ProfileEntry, profile_key};
+use crate::preflight::ignored_fields::replace_warnings;
 
 /// Takes the masked passwords of a published profile from its document, if that is among `written`.
 pub(crate) fn without_masks(
@@ -38,7 +40,7 @@ pub(crate) fn without_masks(
 
 /// Replaces the `presets`, `patch` and `append` of each pack with the values that they give on the selected profile.
 pub(crate) async fn expand_patches(
-    palette: &Client,
+    context: &Context,
     entry: &mut ProfileEntry,
     profile: &ClusterProfile,
     attached: Option<&AttachedProfile>,
@@ -58,7 +60,7 @@ pub(crate) async fn expand_patches(
 
         let mut pack = pack.clone();
         if !presets.is_empty() {
-            pack.presets = palette.pack_presets(&pack).await?;
+            pack.presets = context.palette.pack_presets(&pack).await?;
         }
 
         let values = ValuesEntry {
@@ -87,7 +89,16 @@ pub(crate) async fn expand_patches(
             {
                 problems.push(values.edit_error(field, "Palette does not return its values"));
             }
-            _ => own.values = Some(values.evaluate(&mut problems)),
+            _ => {
+                let refusal = values.mostly_dropped_keys_error().filter(|_| {
+                    !context.ignores_validation && !context.limits.follows_first_release()
+                });
+                own.values = Some(values.evaluate(&mut problems));
+                replace_warnings(
+                    &mut problems,
+                    Vec::from_iter(refusal.map(|problem| context.overridable(problem))),
+                );
+            }
         }
     }
     Ok(problems)

@@ -1,7 +1,4 @@
 //! Comparison of one profile with its entry in the document. Performs no I/O.
-//!
-//! The document defines all pack values and variables of the cluster profile. In an add-on profile, it defines only
-//! those that it names, or that an earlier document named.
 
 use std::collections::BTreeSet;
 
@@ -10,23 +7,26 @@ use lifecycle_core::{Code, PackValueChange};
 use palette_client::{MASK, Pack, PackOptions, has_masked_value};
 use sdk_transport::{Message, Suggestion, message};
 
+use super::omitted::{has_removed_password, named_settings, omitted_pack, resets_variable};
 use crate::palette::plan::diff::{
     ReplacedNodes, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version, rejected_change,
 };
 use crate::palette::store::cluster::{Variable, build_warning};
+use crate::palette::store::ownership::Omissions;
 use crate::palette::store::packs::{
     describe_pack, desired_pack_values, pack_uses_variable, published_packs, same_pack_values,
 };
+use crate::palette::store::password_digest::password_key;
 use crate::palette::store::profile_values::{
     check_variable_references, list_value_changes, opaque_values, value_settings,
 };
 use crate::palette::store::profiles::{
-    AttachedProfile, ObservedProfiles, ProfileUpdate, ResolvedProfile, scope_of, variable_path,
+    AttachedProfile, ObservedProfiles, ProfileUpdate, ResolvedProfile, pack_path, scope_of,
+    variable_path,
 };
-use crate::plan::kept_fields::kept_secret_warning;
-use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{NOT_SET, PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
+use crate::warning_codes::NOT_VERIFIED;
 
 pub(crate) struct ProfileComparison<'a> {
     resolved: &'a ResolvedProfile,
@@ -38,13 +38,28 @@ pub(crate) struct ProfileComparison<'a> {
     pub(crate) settings: PlannedSettings,
     pub(crate) replaced_by_packs: ReplacedNodes,
     pub(crate) problems: Vec<Problem>,
+    pub(crate) omissions: Omissions,
     /// The problems that apply only if a profile request is needed.
     request_problems: Vec<Problem>,
+    /// The packs that are sent only because no record shows which passwords the cluster has.
+    unverified_packs: Vec<String>,
 }
 
 impl<'a> ProfileComparison<'a> {
     pub(crate) fn new(resolved: &'a ResolvedProfile) -> Self {
+        let comparison = Self::compare(resolved, resolved.is_repave_required != Some(true));
+        let can_send = comparison.can_build_profile_request()
+            && !comparison.problems.iter().any(Problem::is_error);
+        if comparison.unverified_packs.is_empty() || can_send {
+            return comparison;
+        }
+        Self::compare(resolved, false)
+    }
+
+    fn compare(resolved: &'a ResolvedProfile, sends_unverified: bool) -> Self {
         let mut comparison = Self {
+            omissions: named_settings(resolved),
+            unverified_packs: Vec::new(),
             resolved,
             update: ProfileUpdate::default(),
             details: Vec::new(),
@@ -56,6 +71,7 @@ impl<'a> ProfileComparison<'a> {
         };
         comparison.check_overrides();
         comparison.compare_packs();
+        comparison.compare_passwords(sends_unverified);
         comparison.update.needs_profile_request =
             !resolved.is_attached() || !comparison.details.is_empty();
         comparison.compare_variables();
@@ -156,22 +172,14 @@ impl<'a> ProfileComparison<'a> {
                 }
             }
 
-            if !resolved.is_attached() {
-                continue;
+            let current = self.attached().and_then(|attached| attached.pack(name));
+            if resolved.is_attached() && current.is_some_and(|current| current.values.is_empty()) {
+                let message = format!(
+                    "Palette does not return the values of pack \"{name}\", so changes to them are not detected"
+                );
+                let hint = "change the values in the cluster's profile in the Palette UI";
+                self.warn(&format!("{path}/values"), message, hint);
             }
-            let hidden = match self.attached().and_then(|attached| attached.pack(name)) {
-                Some(current) if current.values.is_empty() => "values",
-                Some(current) if has_masked_value(&current.values) && !has_masked_value(values) => {
-                    "passwords"
-                }
-                _ => continue,
-            };
-
-            let message = format!(
-                "Palette does not return the {hidden} of pack \"{name}\", so changes to them are not detected"
-            );
-            let hint = format!("change the {hidden} in the cluster's profile in the Palette UI");
-            self.warn(&format!("{path}/values"), message, hint);
         }
     }
 
@@ -202,7 +210,7 @@ impl<'a> ProfileComparison<'a> {
         };
         let is_removed = |current: &&Pack| packs.iter().all(|pack| pack.name != current.name);
         for removed in attached.copy.packs.iter().filter(is_removed) {
-            self.settings.set(pack_path(removed), REMOVED);
+            self.settings.set(pack_path(&removed.name), REMOVED);
             self.add_pack_change(
                 format!("remove {}", removed.name),
                 nodes_replaced_by_pack_version(removed),
@@ -236,17 +244,14 @@ impl<'a> ProfileComparison<'a> {
             self.attached()
                 .is_some_and(|attached| attached.overrides(current))
         });
-        let was_named = self
-            .attached()
-            .is_some_and(|attached| attached.applied.packs.contains(name));
-
-        // An override stays if no document made it, or if it differs from the profile only in a password.
-        let is_unmanaged = entry.is_addon() && !was_named;
+        let is_kept = self.resolved.kept_packs.contains(name);
+        let resets_password = has_removed_password(self.resolved, name);
+        // An override stays if it differs from the profile only in a password that no document has sent.
         let kept = overridden.filter(|current| {
-            let differs_only_in_password = || {
-                has_masked_value(&current.values) && same_pack_values(&current.values, &pack.values)
-            };
-            own.is_none() && (is_unmanaged || differs_only_in_password())
+            own.is_none()
+                && !resets_password
+                && has_masked_value(&current.values)
+                && same_pack_values(&current.values, &pack.values)
         });
         let values = own
             .map(|own| own.values.as_ref().unwrap_or(&pack.values))
@@ -262,10 +267,17 @@ impl<'a> ProfileComparison<'a> {
         self.settings.extend(value_settings(name, texts[1], values));
         if let Some(current) = current.filter(|current| !same_pack_values(&current.values, values))
         {
-            let path = format!("{}/values", pack_path(pack));
+            let path = format!("{}/values", pack_path(name));
             self.settings
                 .change_secret(path, opaque_values(&current.values, values));
         }
+
+        let differs = |current: &Pack| {
+            self.resolved.skips_pending_update || !same_pack_values(&current.values, values)
+        };
+        let has_override = resets_password || overridden.is_some_and(differs);
+        self.omissions
+            .extend(omitted_pack(self.resolved, pack, values, has_override));
 
         let by_version = nodes_replaced_by_pack_version(pack);
         match current {
@@ -293,27 +305,21 @@ impl<'a> ProfileComparison<'a> {
                     nodes_replaced_by_pack_edit(pack, &current.values, values),
                 );
             }
+            Some(_) if resets_password => {
+                self.settings
+                    .change_secret(format!("{}/values", pack_path(name)), None::<&str>);
+                self.add_pack_change(format!("reset {name} values"), by_version);
+            }
             Some(_) => {}
         }
 
-        if kept.is_some() && !self.resolved.is_attached() {
+        if (is_kept || kept.is_some()) && !self.resolved.is_attached() {
             self.details
                 .push(format!("keep the cluster's {name} values"));
-            let source = self
-                .attached()
-                .and_then(|attached| attached.source_pack(name));
-            if source.is_some_and(|source| !same_pack_values(&source.values, &pack.values)) {
-                let message = format!(
-                    "the cluster's own values of pack \"{name}\" replace those of the new profile version"
-                );
-                let hint = "to combine the two, write the cluster's changes as the pack's `patch`";
-                self.problems
-                    .push(Problem::new(Code::PackValues, &entry.path, message).hint(hint));
-            }
         }
 
         // A removed override is reset explicitly, because omitting the pack could leave it unchanged.
-        let is_reset = overridden.is_some() && self.resolved.is_attached();
+        let is_reset = (overridden.is_some() || resets_password) && self.resolved.is_attached();
         // Palette counts a pack that a request omits as removed, and may take omitted values as empty.
         let mut options = pack_request(pack);
         let other_tag = own
@@ -339,6 +345,44 @@ impl<'a> ProfileComparison<'a> {
                 message,
                 hint,
             ));
+        }
+    }
+
+    /// Palette masks passwords, so only the digest of the values that were last sent shows a change.
+    fn compare_passwords(&mut self, sends_unverified: bool) {
+        let resolved = self.resolved;
+        let Some(attached) = self.attached() else {
+            return;
+        };
+
+        for (name, digest) in &resolved.password_digests {
+            let path = format!("{}/values", pack_path(name));
+            let sent = attached
+                .applied
+                .secrets
+                .get(&password_key(name))
+                .map(|secret| secret.version);
+            if sent == Some(Some(*digest))
+                || self.settings.changes().any(|(changed, _)| *changed == path)
+            {
+                continue;
+            }
+            let replaces = attached
+                .pack(name)
+                .map(nodes_replaced_by_pack_version)
+                .unwrap_or_default();
+            let is_harmless = sends_unverified && replaces == ReplacedNodes::Nothing;
+            if resolved.ownership.follows_first_release || (sent.is_none() && !is_harmless) {
+                self.problems
+                    .push(unverified_password_warning(resolved, name));
+                continue;
+            }
+
+            self.unverified_packs
+                .extend(sent.is_none().then(|| name.clone()));
+            let verb = if sent.is_none() { "resend " } else { "" };
+            self.settings.change_secret(path, sent.flatten());
+            self.add_pack_change(format!("{verb}{name} passwords"), replaces);
         }
     }
 
@@ -379,6 +423,9 @@ impl<'a> ProfileComparison<'a> {
         let entry = &self.resolved.entry;
         let desired = &entry.desired;
         let Some(definitions) = &resolved.definitions else {
+            self.omissions
+                .unread
+                .push(format!("{}/variables/", resolved.managed_name()));
             self.update.variables.clone_from(&desired.variables);
             for (name, secret) in &desired.secret_variables {
                 self.compare_secret(name, secret);
@@ -532,14 +579,22 @@ impl<'a> ProfileComparison<'a> {
         let entry = &self.resolved.entry;
         let name = &definition.name;
         let needs_value = definition.is_required && definition.default.is_empty();
-        let applied = self.attached().map(|attached| &attached.applied);
-        let is_managed =
-            !entry.is_addon() || applied.is_some_and(|applied| applied.variables.contains(name));
-        let is_secret = applied.is_some_and(|applied| applied.secrets.contains_key(name));
-
-        if is_secret && current.is_some() {
-            let field = format!("{}/{}", entry.path, entry.secrets_field());
-            self.problems.push(kept_secret_warning(&field, name));
+        let is_secret = self
+            .attached()
+            .is_some_and(|attached| attached.applied.secrets.contains_key(name));
+        if let Some(current) = current.filter(|_| !entry.desired.variables.contains_key(name))
+            && resets_variable(
+                self.resolved,
+                definition,
+                current,
+                &mut self.omissions,
+                &mut self.problems,
+            )
+        {
+            self.update
+                .variables
+                .insert(name.clone(), definition.default.clone());
+            return self.add_variable_change(name, format!("reset variable {name}"));
         }
 
         let message = match current {
@@ -566,12 +621,7 @@ impl<'a> ProfileComparison<'a> {
                     self.resolved.label()
                 )
             }
-            Some(_) if is_managed && !needs_value && !definition.is_immutable => {
-                self.update
-                    .variables
-                    .insert(name.clone(), definition.default.clone());
-                return self.add_variable_change(name, format!("reset variable {name}"));
-            }
+
             Some(current) => {
                 self.update
                     .variables
@@ -661,8 +711,14 @@ impl<'a> ProfileComparison<'a> {
     }
 }
 
-fn pack_path(pack: &Pack) -> String {
-    format!("packs/{}", escape_pointer(&pack.name))
+fn unverified_password_warning(resolved: &ResolvedProfile, pack: &str) -> Problem {
+    let message = format!(
+        "the passwords of pack \"{pack}\" are not verified: Palette masks them, and no record shows what was sent"
+    );
+    let hint = "they are sent with the next change of the profile; to send one now, change it in the Palette UI";
+    Problem::warning(NOT_VERIFIED, message)
+        .with_path(format!("{}/packs", resolved.entry.path))
+        .hint(hint)
 }
 
 /// Identifies a pack by name, tag and type, as Palette's own clients do.

@@ -7,8 +7,7 @@ use palette_client::PackLayer;
 
 use crate::Problem;
 use crate::palette::store::packs::{
-    desired_pack_values, find_pack_by_layer, pack_uses_variable, parse_yaml_or_null,
-    published_packs,
+    desired_pack_values, find_pack_by_layer, published_packs, read_range,
 };
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ProfileUpdate, ResolvedProfile};
 
@@ -17,32 +16,6 @@ const RANGES: [(&str, &str); 2] = [
     ("podCIDR", "pod_cidr"),
     ("serviceClusterIpRange", "service_cidr"),
 ];
-
-/// Reads a range from pack values, where it may be a variable. A dual-stack range has two networks.
-pub(crate) fn read_range(values: &str, key: &str, variables: &[(&str, &str)]) -> Vec<IpNet> {
-    let tree = parse_yaml_or_null(values);
-    // Values with an unquoted template are not valid YAML.
-    let from_line = || {
-        values
-            .lines()
-            .find_map(|line| line.trim_start().strip_prefix(key)?.strip_prefix(':'))
-    };
-    let text = tree["pack"][key]
-        .as_str()
-        .or_else(from_line)
-        .unwrap_or_default();
-    let variable = variables
-        .iter()
-        .find(|(name, _)| pack_uses_variable(text, name));
-    let text = variable
-        .map_or(text, |(_, value)| value)
-        .split('#')
-        .next()
-        .unwrap_or_default();
-    text.split([',', ' ', '"', '\''])
-        .filter_map(|word| word.parse().ok())
-        .collect()
-}
 
 fn desired_range(resolved: &ResolvedProfile, update: &ProfileUpdate, key: &str) -> Vec<IpNet> {
     let pack = find_pack_by_layer(published_packs(&resolved.profile), &PackLayer::Kubernetes);

@@ -6,12 +6,14 @@ use palette_client::{
 use sdk_transport::Error;
 
 use super::compare::ProfileComparison;
+use super::duplicates::takes_any_pack;
 use crate::palette::store::packs::published_packs;
+use crate::palette::store::password_digest::is_password_key;
 use crate::palette::store::profile_annotation::{
     AppliedProfiles, AppliedSecret, PROFILES_ANNOTATION, ProfileRecord,
 };
 use crate::palette::store::profiles::{
-    ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key,
+    CLUSTER_PROFILE, ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key,
 };
 
 pub(crate) fn add_profiles_to_request(profiles: &ObservedProfiles, options: &mut ClusterOptions) {
@@ -21,7 +23,7 @@ pub(crate) fn add_profiles_to_request(profiles: &ObservedProfiles, options: &mut
         options.profiles.push(profile_options(resolved, &update));
         applied.set(
             &profile_key(&resolved.profile),
-            record_after_update(resolved),
+            record_after_update(resolved, &update),
         );
     }
     if !applied.0.is_empty() {
@@ -134,12 +136,16 @@ pub(crate) async fn profile_options_with_manifests(
     Ok(options)
 }
 
-/// Asks Palette whether the profile's update replaces nodes. Returns `None` if the request cannot be built.
+/// Asks Palette whether the update of the cluster profile replaces nodes. Returns `None` if the request cannot be built.
 pub(crate) async fn check_repave(
     palette: &Client,
     cluster_uid: &str,
-    resolved: &ResolvedProfile,
+    profiles: &ObservedProfiles,
 ) -> Result<Option<bool>, Error> {
+    let resolved = profiles.at(CLUSTER_PROFILE);
+    let Some(resolved) = resolved.filter(|resolved| !takes_any_pack(profiles, resolved)) else {
+        return Ok(None);
+    };
     let comparison = ProfileComparison::new(resolved);
     if !comparison.can_build_profile_request()
         || comparison.problems.iter().any(crate::Problem::is_error)
@@ -166,43 +172,43 @@ pub(crate) fn record_before_update(resolved: &ResolvedProfile) -> ProfileRecord 
         .unwrap_or_default()
 }
 
-pub(crate) fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
+/// A digest of pack values is added only for the passwords that Palette is known to mask.
+pub(crate) fn record_after_update(
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> ProfileRecord {
     let mut record = record_before_update(resolved);
     let desired = &resolved.entry.desired;
-    record
-        .secrets
-        .retain(|name, _| !desired.variables.contains_key(name));
+    record.secrets.retain(|name, _| {
+        let is_replaced = if is_password_key(name) {
+            update.needs_profile_request
+        } else {
+            update.variables.contains_key(name)
+        };
+        !is_replaced
+    });
     for (name, secret) in &desired.secret_variables {
-        record.secrets.insert(
-            name.clone(),
-            AppliedSecret {
-                env: secret.env.clone(),
-                version: Some(secret.version),
-            },
-        );
+        let sent = AppliedSecret {
+            env: secret.env.clone(),
+            version: Some(secret.version),
+        };
+        record.secrets.insert(name.clone(), sent);
     }
-
-    if resolved.entry.is_addon() {
-        record.attached |= resolved.attached.is_none();
-        record.variables = desired.variables.keys().cloned().collect();
-        // A removed override cannot be reset until the pending update is accepted.
-        if !resolved.skips_pending_update {
-            record.packs.clear();
-        }
-        record
-            .packs
-            .extend(desired.packs.iter().map(|pack| pack.name.clone()));
+    if update.needs_profile_request {
+        record.add_password_digests(&resolved.password_digests);
     }
-
     record
 }
 
 /// Returns a record that is correct whether or not the update takes effect, in case the process is killed.
 pub(crate) fn record_during_update(before: &ProfileRecord, after: &ProfileRecord) -> ProfileRecord {
     let mut record = before.clone();
-    record.attached = after.attached;
-    record.packs.extend(after.packs.iter().cloned());
-    record.variables.extend(after.variables.iter().cloned());
+    for (name, secret) in &mut record.secrets {
+        let sent = after.secrets.get(name);
+        if sent.is_none() || (is_password_key(name) && sent != Some(secret)) {
+            secret.version = None;
+        }
+    }
     for (name, secret) in &after.secrets {
         record
             .secrets

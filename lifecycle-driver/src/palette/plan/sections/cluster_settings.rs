@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use ipnet::IpNet;
 use lifecycle_core::spec::{CloudAccount, ClusterDocument, NetworkDocument, ssh_key};
 use lifecycle_core::{Code, ManagedBy};
 use palette_client::{ClusterOptions, Metadata, PackLayer, check_tags, labels_from_tags};
@@ -12,20 +13,21 @@ use crate::palette::context::is_same_url;
 use crate::palette::plan::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
 };
-use crate::palette::plan::profiles::ranges::read_range;
-use crate::palette::store::cluster::StoredCluster;
+use crate::palette::store::cluster::{StoredCluster, is_utc};
 use crate::palette::store::node_pool_spec::keep_order_if_same_items;
-use crate::palette::store::packs::find_pack_by_layer;
+use crate::palette::store::packs::{find_pack_by_layer, is_same_family, read_range};
 use crate::problem::problems_to_error;
 use crate::{DocumentRef, Problem};
 
-/// Fails for a document of another back end, before Palette is asked for a cluster that only shares its name.
-pub(crate) fn reject_other_back_end(source: DocumentRef<'_>) -> Result<(), Error> {
-    match check_managed_by_palette(source.document.managed_by) {
-        Some(problem) => Err(problems_to_error(
-            &[problem.with_position(source.positions)],
-        )),
-        None => Ok(()),
+/// Fails for a document that Palette cannot apply, before Palette is asked for a cluster that may only share its name.
+pub(crate) fn reject_unusable_document(source: DocumentRef<'_>) -> Result<(), Error> {
+    let other_back_end = check_managed_by_palette(source.document.managed_by);
+    let mut problems = source.empty_value_errors();
+    problems.extend(other_back_end.map(|problem| problem.with_position(source.positions)));
+    if problems.is_empty() {
+        Ok(())
+    } else {
+        Err(problems_to_error(&problems))
     }
 }
 
@@ -65,7 +67,6 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
         *is_paused = stored.are_agent_upgrades_paused;
     }
 
-    let is_utc = |zone: &str| matches!(zone, "" | "UTC" | "Etc/UTC");
     let zone = &stored.settings.timezone;
     if let Some(desired) = &mut current.time_zone
         && !(is_utc(desired) && is_utc(zone))
@@ -85,7 +86,7 @@ pub(crate) fn compare_agent_upgrades(comparison: &FieldComparison<'_>, changes: 
 }
 
 /// Returns the cluster's tags, or `desired` if they are equivalent.
-pub(crate) fn current_tags(stored: &StoredCluster, desired: &[String]) -> Vec<String> {
+fn current_tags(stored: &StoredCluster, desired: &[String]) -> Vec<String> {
     let mut metadata = Metadata::default();
     metadata.labels.clone_from(&stored.labels);
     if labels_from_tags(desired) == stored.labels {
@@ -174,7 +175,13 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     let variables: Vec<_> = variables
         .map(|variable| (&*variable.name, variable.effective_value()))
         .collect();
-    let ranges = read_pod_and_service_cidrs(stored, &variables);
+    let pack = find_pack_by_layer(stored.packs(), &PackLayer::Kubernetes);
+    // The document names one address family of a dual-stack range.
+    let range = |key: &str, desired: Option<IpNet>| {
+        let (desired, ranges) = (desired?, read_range(&pack?.values, key, &variables));
+        let same = ranges.iter().find(|range| is_same_family(**range, desired));
+        same.or(ranges.first()).copied()
+    };
 
     let addresses = sources.status.nodes.iter().flat_map(|node| &node.addresses);
     let addresses: Vec<IpAddr> = addresses
@@ -189,21 +196,18 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
             }
         }),
         // The profile controls any CIDR that the document omits.
-        pod_cidr: current.network.pod_cidr.and(ranges.pod_cidr),
-        service_cidr: current.network.service_cidr.and(ranges.service_cidr),
+        pod_cidr: range("podCIDR", current.network.pod_cidr),
+        service_cidr: range("serviceClusterIpRange", current.network.service_cidr),
         vip: None,
         node_mask: None,
         routable_pods: false,
     };
 }
 
-/// Omits a dual-stack range, and a range that depends on a variable that is not in `variables`.
-pub(crate) fn read_pod_and_service_cidrs(
-    stored: &StoredCluster,
-    variables: &[(&str, &str)],
-) -> NetworkDocument {
+/// Omits a dual-stack range, and a range that depends on a variable.
+pub(crate) fn read_pod_and_service_cidrs(stored: &StoredCluster) -> NetworkDocument {
     let pack = find_pack_by_layer(stored.packs(), &PackLayer::Kubernetes);
-    let range = |key: &str| match *read_range(&pack?.values, key, variables) {
+    let range = |key: &str| match *read_range(&pack?.values, key, &[]) {
         [network] => Some(network),
         _ => None,
     };

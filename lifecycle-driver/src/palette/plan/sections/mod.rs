@@ -32,16 +32,17 @@ use self::profile::{
     read_current_os_image,
 };
 use self::role_bindings::compare_role_bindings;
-use self::schedules::{compare_schedules, schedules_to_document};
+use self::schedules::compare_schedules;
 use super::diff::{
     ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
     rejected_change,
 };
 use crate::calendar::check_cluster;
 use crate::palette::store::cluster::StoredCluster;
-use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::gateway_cluster::{is_gateway_cluster, is_gateway_field};
 use crate::palette::store::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use crate::palette::store::packs::{kubernetes_version, published_packs};
+use crate::palette::store::schedules::current_features;
 use crate::palette::store::stored_forms::StoredForms;
 use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
@@ -64,19 +65,8 @@ const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 11] = [
     detect_removed_pools,
 ];
 
-/// The fields of a cluster document that a gateway document has too.
-const GATEWAY_FIELDS: [&str; 7] = [
-    "/ssh_keys",
-    "/ntp_servers",
-    "/features/machine_management",
-    "/domain",
-    "/network",
-    "/control_plane/size",
-    "/control_plane/machines",
-];
-
 /// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
-/// The profiles, schedules, namespaces and role bindings are compared separately.
+/// The profiles, namespaces and role bindings are compared separately.
 pub(crate) fn current_cluster_as_document(
     sources: &DiffSources<'_>,
     desired: &ClusterDocument,
@@ -87,14 +77,19 @@ pub(crate) fn current_cluster_as_document(
     read_current_os_image(sources, &mut current);
     read_current_network(sources, &mut current);
     read_current_pools(sources, &mut current);
-    current.features = lifecycle_core::spec::Features::default();
+    current.features = current_features(sources.stored, sources.details);
     current
 }
 
-/// Computes the changes that make the cluster match `document`. Performs no I/O.
-pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocument) -> ChangeSet {
+/// Computes the changes that make the cluster match `document`, which is `source` with what the cluster keeps.
+pub(crate) fn compute_changes(
+    sources: &DiffSources<'_>,
+    source: &ClusterDocument,
+    document: &ClusterDocument,
+) -> ChangeSet {
     let stored = sources.stored;
-    let findings = check_cluster(document).into_iter().map(Problem::from);
+    let kept_pools = &document.workers[source.workers.len()..];
+    let findings = check_cluster(source).into_iter().map(Problem::from);
     let skipping = |pools: &mut dyn Iterator<Item = NodePoolSpec>| -> BTreeSet<String> {
         let skipping = pools.filter(|pool| pool.skip_update);
         skipping.map(|pool| pool.name.clone()).collect()
@@ -103,26 +98,24 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         problems: findings
             .filter(Problem::is_error)
             .chain(check_managed_by_palette(document.managed_by))
-            .chain(check_tag_keys(document))
+            .chain(check_tag_keys(source))
             .chain(sources.details.unreadable.iter().cloned())
             .collect(),
         control_plane: document.control_plane.name.clone(),
+        resized_by_others: kept_pools.iter().map(|pool| pool.name.clone()).collect(),
         skipping_before: skipping(&mut stored.pools.iter().map(pool_from_palette)),
         skipping_after: skipping(&mut pools_from_document(document).into_iter()),
         ..ChangeSet::default()
     };
 
-    let described = current_cluster_as_document(sources, document);
-    let mut current = serde_json::to_value(&described).unwrap_or_default();
-    current["features"] = schedules_to_document(sources);
+    let mut described = current_cluster_as_document(sources, document);
+    described.workers[source.workers.len()..].clone_from_slice(kept_pools);
+    let current = serde_json::to_value(&described).unwrap_or_default();
     let desired = serde_json::to_value(document).unwrap_or_default();
 
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
-        let is_gateway_field = GATEWAY_FIELDS
-            .iter()
-            .any(|prefix| field.path.starts_with(prefix));
-        let is_mentioned = !is_gateway_cluster(document) || is_gateway_field;
+        let is_mentioned = !is_gateway_cluster(document) || is_gateway_field(&field.path);
         if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
         }

@@ -4,7 +4,6 @@
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ClusterDocument, CpuCores, NamespaceDocument};
 use palette_client::{ClusterOptions, NamespaceLimits, NamespaceOptions};
-use sdk_transport::{Suggestion, message};
 use serde_json::json;
 
 use crate::Problem;
@@ -128,15 +127,6 @@ pub(crate) fn compare_namespaces(comparison: &FieldComparison<'_>, changes: &mut
         lines,
         ReplacedNodes::Nothing,
     );
-
-    for current in own_namespaces(existing, stored) {
-        let name = &current.metadata.name;
-        if desired.iter().all(|namespace| namespace.name != *name) {
-            changes
-                .problems
-                .push(unlisted_namespace_warning(&stored.name, name));
-        }
-    }
 }
 
 fn setting_path(namespace: &NamespaceDocument) -> String {
@@ -194,13 +184,4 @@ fn compare_limits(
         }
     }
     lines
-}
-
-fn unlisted_namespace_warning(cluster: &str, namespace: &str) -> Problem {
-    let message = format!("namespace \"{namespace}\" is not in the document, but `apply` keeps it");
-    let delete = Suggestion::ClusterCall("delete_namespace").for_object(cluster);
-    Problem::new(Code::NamespaceKept, "/namespaces", message).hint(message![
-        "list it in `namespaces`, or delete it and everything in it with ",
-        delete.for_object(namespace)
-    ])
 }

@@ -2,7 +2,7 @@
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::change_rules::check_palette_control_plane_size;
-use lifecycle_core::spec::{ClusterDocument, ControlPlaneDocument, WorkerPoolDocument};
+use lifecycle_core::spec::{ClusterDocument, WorkerPoolDocument};
 use palette_client::NodePool;
 use sdk_transport::{Suggestion, message};
 
@@ -11,11 +11,11 @@ use crate::palette::plan::diff::{
 };
 use crate::palette::store::cluster::{StoredCluster, build_warning};
 use crate::palette::store::node_pool_spec::{
-    desired_autoscaling_bounds, has_kept_value, pool_from_control_plane, pool_from_palette,
-    pool_to_document, pools_from_document, reset_fields_palette_ignores, settings_without_field,
+    desired_autoscaling_bounds, omitted_optional_fields, pool_from_control_plane,
+    pool_from_palette, pool_to_document, pools_from_document, reset_fields_palette_ignores,
+    settings_without_field,
 };
 use crate::plan::diff::diff_fields;
-use crate::plan::kept_fields::KeptField;
 use crate::plan::pointer::unescape_pointer;
 use crate::plan::settings::{ADDED, REMOVED};
 use crate::{Change, Edit, ObservedNode, Problem, Status};
@@ -30,19 +30,8 @@ pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut Cluste
             actual,
             &pool_from_control_plane(&normalized.control_plane).document,
         );
-        current.control_plane = ControlPlaneDocument {
-            name: found.document.name,
-            size: found.document.size,
-            machines: found.document.machines,
-            on_vm_hosts: found.document.on_vm_hosts,
-            rolling_update: found.document.rolling_update,
-            labels: found.document.labels,
-            annotations: found.document.annotations,
-            taints: found.document.taints,
-            health_check_override: found.document.health_check_override,
-            allow_workloads: found.allow_workloads,
-            ..normalized.control_plane
-        };
+        current.control_plane = normalized.control_plane;
+        found.overwrite_control_plane(&mut current.control_plane);
     }
 
     for (pool, normalized) in current.workers.iter_mut().zip(&normalized.workers) {
@@ -232,14 +221,10 @@ fn warn_of_lost_settings(
     removed: &NodePool,
     changes: &mut ChangeSet,
 ) {
-    let omitted = KeptField::omitted_by(comparison.document);
     let pools = comparison.document.workers.iter().enumerate();
     let added = pools.filter(|(_, pool)| comparison.sources.stored.pool(&pool.name).is_none());
     for (index, pool) in added {
-        let fields = omitted
-            .iter()
-            .filter(|field| field.pool == Some(&pool.name) && has_kept_value(removed, field.key));
-        let fields = fields.map(|field| format!("`{}`", field.key));
+        let fields = omitted_optional_fields(removed, pool).map(|field| format!("`{field}`"));
         let others = settings_without_field(removed)
             .into_iter()
             .map(str::to_owned);
@@ -289,7 +274,7 @@ pub(crate) fn keep_current_autoscaled_sizes(
         };
 
         let desired = std::mem::replace(&mut pool.size, clamp_pool_size(bounds, current.size));
-        if desired == pool.size && pool.bounds().is_some() {
+        if desired == pool.size || pool.bounds().is_none() {
             continue;
         }
 

@@ -10,14 +10,18 @@ use crate::palette::plan::diff::{
     UpdateRequest, nodes_replaced_by_pack_edit,
 };
 use crate::palette::plan::profiles::compare::ProfileComparison;
+use crate::palette::plan::profiles::duplicates::takes_pack_from;
 use crate::palette::plan::profiles::ranges::check_ranges_unchanged;
 use crate::palette::plan::profiles::settings::profile_settings;
 use crate::palette::store::cluster::StoredCluster;
+use crate::palette::store::ownership::{Omissions, Omitted};
 use crate::palette::store::packs::{
     desired_pack_values, find_pack_by_layer, os_pack_provides_image, published_packs,
     same_pack_values,
 };
-use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile, in_scope_of, profile_key};
+use crate::palette::store::profiles::{
+    AttachedProfile, CLUSTER_PROFILE, ResolvedProfile, in_scope_of, profile_key,
+};
 use crate::plan::settings::REMOVED;
 use crate::{Change, Problem};
 
@@ -158,6 +162,9 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
             .extend(validate_profile(document, resolved, Some(sources.stored)));
         changes.problems.append(&mut profile.problems);
         changes
+            .omissions
+            .extend(std::mem::take(&mut profile.omissions));
+        changes
             .settings
             .extend(profile_settings(resolved, &profile));
 
@@ -167,9 +174,13 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
             changes
                 .problems
                 .extend(check_ranges_unchanged(document, resolved, &profile.update));
+            // No request may leave a pack in two profiles, so a profile is detached before another gets its packs.
+            let detached = list_detached_profiles(sources, &mut changes.omissions).into_iter();
+            let (before, after): (Vec<_>, Vec<_>) =
+                detached.partition(|other| takes_pack_from(resolved, other));
+            add_detach_steps(&before, changes);
             add_cluster_profile_step(resolved, profile, changes);
-            // Detach before attaching, because a new add-on profile may install the same packs.
-            add_detach_steps(sources, changes);
+            add_detach_steps(&after, changes);
         }
     }
 
@@ -256,49 +267,50 @@ fn add_addon_step(
     changes.add_in_place(request, addon_change(resolved, profile));
 }
 
-/// Detaches the add-on profiles that a document attached and no longer lists. The record of a profile that is already
-/// detached is removed too, or a later `apply` would detach the profile after a user has attached it again.
-fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
+/// Returns the add-on profiles that an earlier document has listed, and this one omits.
+fn list_detached_profiles<'a>(
+    sources: &DiffSources<'a>,
+    omissions: &mut Omissions,
+) -> Vec<&'a AttachedProfile> {
     let profiles = sources.profiles;
-    let listed = profiles.resolved.iter().flat_map(|resolved| {
-        resolved
-            .attached
-            .iter()
-            .map(|attached| &attached.source)
-            .chain([&resolved.profile])
+    // An entry that selects no profile may mean any of them.
+    if !profiles.missing.is_empty() {
+        omissions.unread.push("addon_profiles/".to_owned());
+        return Vec::new();
+    }
+
+    let listed = profiles
+        .resolved
+        .iter()
+        .map(|resolved| profile_key(&resolved.profile));
+    let listed: Vec<String> = listed.collect();
+    let unlisted = profiles.unlisted.iter();
+    let omitted = unlisted
+        .filter(|attached| attached.is_addon() && !listed.contains(&profile_key(&attached.source)));
+    let detached = omitted.filter(|attached| {
+        let setting = Omitted::new(attached.managed_name()).known_as_set(attached.applied.attached);
+        sources.ownership.decide(setting, omissions)
     });
-    let listed: Vec<String> = listed.map(profile_key).collect();
+    detached.collect()
+}
 
-    for (key, applied) in &sources.stored.applied_profiles.0 {
-        if !applied.attached || listed.contains(key) || !profiles.missing.is_empty() {
-            continue;
-        }
-
-        let attached = profiles
-            .unlisted
-            .iter()
-            .find(|attached| profile_key(&attached.source) == *key);
-        let packs = attached
-            .into_iter()
-            .flat_map(|attached| &attached.copy.packs);
+fn add_detach_steps(profiles: &[&AttachedProfile], changes: &mut ChangeSet) {
+    for attached in profiles {
+        let AttachedProfile { copy, source, .. } = attached;
         let change = Change::AddonProfile {
-            name: key
-                .split_once('/')
-                .map_or(&**key, |(_, name)| name)
-                .to_owned(),
-            from: attached.map(|attached| attached.copy.profile_version.clone()),
+            name: source.metadata.name.clone(),
+            from: Some(copy.profile_version.clone()),
             to: None,
-            details: packs.map(|pack| format!("remove {}", pack.name)).collect(),
+            details: copy
+                .packs
+                .iter()
+                .map(|pack| format!("remove {}", pack.name))
+                .collect(),
         };
-
-        // Removing only the record changes nothing on the cluster.
-        if let Some(attached) = attached {
-            let path = format!("addon_profiles/{key}");
-            changes
-                .settings
-                .change(path, &attached.copy.profile_version, REMOVED);
-        }
-        changes.add_in_place(UpdateRequest::DetachProfile(key.clone()), change);
+        changes
+            .settings
+            .change(attached.managed_name(), &copy.profile_version, REMOVED);
+        changes.add_in_place(UpdateRequest::DetachProfile(profile_key(source)), change);
     }
 }
 

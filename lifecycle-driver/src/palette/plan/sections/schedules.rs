@@ -4,14 +4,11 @@ use lifecycle_core::spec::{
     BackupPolicy as BackupDocument, ClusterDocument, IncludeClusterResources,
 };
 use palette_client::{BackupPolicy, ClusterOptions, ClusterResourceMode};
-use serde_json::{Value, json};
 
 use crate::palette::observe::inventory::{BackupLocation, unknown_backup_location};
-use crate::palette::plan::diff::{
-    ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
-};
+use crate::palette::plan::diff::{ChangeSet, FieldComparison, ReplacedNodes, UpdateRequest};
 use crate::palette::store::schedules::{
-    BACKUPS, PATCHING, SCANS, os_patch_policy_to_document, to_os_patch_policy, to_scan_policy,
+    BACKUPS, PATCHING, SCANS, to_os_patch_policy, to_scan_policy,
 };
 
 pub(crate) fn compare_schedules(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
@@ -71,12 +68,4 @@ pub(crate) fn to_backup_policy(
         options.location_kind = Some(location.kind.clone()).filter(|kind| !kind.is_empty());
     }
     options
-}
-
-pub(crate) fn schedules_to_document(sources: &DiffSources<'_>) -> Value {
-    let schedules = &sources.details.schedules;
-    json!({
-        "machine_management": os_patch_policy_to_document(sources.stored),
-        "scan_policy": schedules.scan_policy, "backup_policy": schedules.backup_policy,
-    })
 }

@@ -15,6 +15,7 @@ use super::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
 use super::local_volumes::local_volume_warnings;
 use super::protection::protection_problems;
 use super::view::PoolsPreview;
+use crate::document::empty_value_errors;
 use crate::gate::masks::find_masks;
 use crate::gate::{Assessment, Cause, Effect};
 use crate::inventory::usage::Usage;
@@ -87,6 +88,9 @@ impl PreviewReport<'_> {
         let mut problems = rate_obstacles(file, obstacles, &plan, self.world);
         problems.extend(check_user_data(file, &texts, &plan, self.world));
         problems.extend(undeclared_pools_error(file, snapshot));
+        if self.desired.purpose.applies_document() {
+            problems.extend(empty_value_errors(&file.document, &file.positions));
+        }
         problems.extend(protection_problems(
             file,
             snapshot,

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::test_case;
 use super::test_case::{Edit, Expected, apply_patch, field_patch, new_edit, set_field};
 use crate::support::field_edits::{example_namespaces, example_role_bindings};
-use crate::support::profiles_fixture::example_addon;
+use crate::support::profiles_fixture::{example_addon, whole_kubernetes_values};
 use crate::support::sample_documents::EXAMPLE;
 
 pub(crate) fn parse_cluster(document: &Value) -> ClusterDocument {
@@ -137,11 +137,7 @@ fn canary_pool_patch() -> Value {
 fn top_level_edits() -> Vec<Edit> {
     let newer = newer_profile_patch();
     let older = json!({"/cluster_profile/version": "1.0.0", "/kubernetes_version": "1.32.8"});
-    let values = |more: &str| {
-        format!(
-            "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n{more}"
-        )
-    };
+    let values = whole_kubernetes_values;
     let mut ordered = newer_profile_patch();
     ordered["/update_order"] = json!(["workers", "canary"]);
     let mut at_once = ordered.clone();
@@ -170,7 +166,7 @@ fn top_level_edits() -> Vec<Edit> {
         new_edit(
             "/cluster_profile/packs/*/name",
             "another pack",
-            json!({"/cluster_profile/packs/0": {"name": "cni-calico", "values": "more: 1\n"}}),
+            json!({"/cluster_profile/packs/0": {"name": "cni-calico", "patch": {"more": 1}}}),
         ),
         new_edit(
             "/cluster_profile/packs/*/tag",
@@ -180,7 +176,7 @@ fn top_level_edits() -> Vec<Edit> {
         new_edit(
             "/cluster_profile/packs/*/values",
             "changed",
-            json!({"/cluster_profile/packs/0/values": values("  more: 1\n")}),
+            json!({"/cluster_profile/packs/0/values": values("more: 1\n")}),
         ),
         new_edit(
             "/cluster_profile/packs/*/values",
@@ -322,7 +318,7 @@ fn common_pool_edits(pool: &str) -> Vec<Edit> {
     let other_pool = if pool == "/workers/*" {
         "default"
     } else {
-        "pool-b"
+        "pool-a"
     };
     vec![
         set_field("machines/resource_pool", "changed", json!(other_pool)),
@@ -337,7 +333,10 @@ fn common_pool_edits(pool: &str) -> Vec<Edit> {
         set_field("machines/min_cpu", "less", json!(2)),
         set_field("machines/min_memory_mib", "more", json!(20_000)),
         set_field("machines/min_memory_mib", "less", json!(4096)),
-        set_field("machines/min_disk_gb", "more", json!(110)),
+        set_field("machines/min_disk_gb", "more", json!(90)).created_with(field_patch(
+            &format!("{pool}/machines/min_disk_gb"),
+            json!(50),
+        )),
         set_field("machines/min_disk_gb", "less", json!(50)),
         set_field("machines/arch", "without such a machine", json!("arm64")).expect_rejection(),
         set_field("machines/tags", "set", json!(["ssd"])),
@@ -435,9 +434,7 @@ fn worker_edits() -> Vec<Edit> {
         set_field("/workers/*/size", "more than MAAS has", json!(500)).expect_rejection(),
         new_edit("/workers/*/min_size", "set", scaled.clone()),
         set_field("/workers/*/min_size", "larger", json!(3)).created_with(scaled.clone()),
-        new_edit("/workers/*/min_size", "removed", not_scaled)
-            .created_with(scaled.clone())
-            .expect_no_change(),
+        new_edit("/workers/*/min_size", "removed", not_scaled).created_with(scaled.clone()),
         set_field("/workers/*/max_size", "larger", json!(4)).created_with(scaled),
         new_edit(
             "/workers/*/remove_first",

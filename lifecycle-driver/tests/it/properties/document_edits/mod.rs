@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
 use test_case::Edit;
-use variants::{from_minimal_document, with_harmless_edit};
+use variants::{for_cluster_api, from_minimal_document, with_harmless_edit};
 
 use crate::support::case_runners::{assert_all_passed, run_in_parallel};
 use crate::support::sample_documents::EXAMPLE;
@@ -130,7 +130,7 @@ fn palette_apply_matches_preview() {
 
 #[test]
 fn cluster_api_apply_matches_preview() {
-    let outcomes = verify_edits!(cluster_api_fixture, cluster_test_cases::all_edits());
+    let outcomes = verify_edits!(cluster_api_fixture, derive_edits(for_cluster_api));
     assert_all_passed(outcomes);
 }
 
@@ -159,19 +159,20 @@ fn palette_apply_matches_preview_together_with_a_harmless_edit() {
 fn cluster_api_apply_matches_preview_from_a_minimal_document() {
     assert_all_passed(verify_edits!(
         cluster_api_fixture,
-        derive_edits(from_minimal_document)
+        derive_edits(|edit| for_cluster_api(from_minimal_document(edit)))
     ));
 }
 
 #[test]
 fn cluster_api_apply_matches_preview_together_with_a_harmless_edit() {
-    let edits = derive_edits(|edit| with_harmless_edit(from_minimal_document(edit)));
+    let edits =
+        derive_edits(|edit| for_cluster_api(with_harmless_edit(from_minimal_document(edit))));
     assert_all_passed(verify_edits!(cluster_api_fixture, edits));
 }
 
 /// Runs each edit that changes the cluster with protected machines, with interruptions, and with interruptions under a saved plan.
 macro_rules! verify_guarantees {
-    ($back_end:ident) => {{
+    ($back_end:ident, $adapt:expr) => {{
         let mut edits = select_edits(cluster_test_cases::all_edits());
         edits.extend(
             cluster_test_cases::shrinking_edits()
@@ -180,7 +181,7 @@ macro_rules! verify_guarantees {
         );
 
         run_in_parallel(
-            &distinct_changes(edits),
+            &distinct_changes(edits.into_iter().map($adapt).collect()),
             async |previous: &mut Option<$back_end::EditFixture>, edit| {
                 let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
                 let preview = fixture.to_change(edit).await.preview().await;
@@ -202,12 +203,12 @@ macro_rules! verify_guarantees {
 
 #[test]
 fn palette_takes_down_only_the_machines_that_the_gate_was_shown() {
-    assert_all_passed(verify_guarantees!(palette_fixture));
+    assert_all_passed(verify_guarantees!(palette_fixture, std::convert::identity));
 }
 
 #[test]
 fn cluster_api_takes_down_only_the_machines_that_the_gate_was_shown() {
-    assert_all_passed(verify_guarantees!(cluster_api_fixture));
+    assert_all_passed(verify_guarantees!(cluster_api_fixture, for_cluster_api));
 }
 
 /// `$least` is the number of edits that must have a third value.
@@ -241,7 +242,7 @@ fn saved_plan_for_palette_refuses_a_third_value_of_every_field() {
 
 #[test]
 fn saved_plan_for_cluster_api_refuses_a_third_value_of_every_field() {
-    verify_saved_plans!(cluster_api_fixture, cluster_test_cases::all_edits(), 43);
+    verify_saved_plans!(cluster_api_fixture, derive_edits(for_cluster_api), 43);
 }
 
 #[test]
@@ -293,7 +294,7 @@ fn revert_on_palette_restores_the_state_or_says_what_stays() {
 
 #[test]
 fn revert_on_cluster_api_restores_the_state_or_says_what_stays() {
-    verify_reverts!(cluster_api_fixture, cluster_test_cases::all_edits(), 60);
+    verify_reverts!(cluster_api_fixture, derive_edits(for_cluster_api), 60);
 }
 
 #[test]

@@ -52,6 +52,8 @@ impl Target<'_> {
         if !matches!(self.driver, AnyDriver::Pools(_)) {
             let mut document = self.driver.describe(name).await.unwrap();
             document.workers.sort_by_key(|pool| pool.name.clone());
+            // Palette cannot unset a time zone, and uses UTC without one.
+            document.time_zone.get_or_insert_with(|| "UTC".to_owned());
             return json!(document);
         }
         let nodes = self.driver.status(name).await.unwrap().nodes;

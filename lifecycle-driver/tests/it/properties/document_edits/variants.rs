@@ -84,6 +84,27 @@ pub(crate) fn from_minimal_document(mut edit: Edit) -> Edit {
     edit
 }
 
+/// Removes the sections that Cluster API refuses from the baseline. An edit within one of them then adds it.
+pub(crate) fn for_cluster_api(mut edit: Edit) -> Edit {
+    let mut edited = full_document();
+    apply_patch(&mut edited, &edit.before.created);
+    apply_patch(&mut edited, &edit.change);
+
+    for section in ["/features", "/namespaces", "/role_bindings"] {
+        for patch in [&mut edit.before.created, &mut edit.change] {
+            patch
+                .as_object_mut()
+                .unwrap()
+                .retain(|pointer, _| !is_within(pointer, section));
+        }
+        edit.before.created[section] = Value::Null;
+        if is_within(edit.field, section) {
+            edit.change[section] = edited.pointer(section).cloned().unwrap_or_default();
+        }
+    }
+    edit
+}
+
 /// Adds a change of the description, which replaces no node but makes the driver send the cluster's settings.
 pub(crate) fn with_harmless_edit(mut edit: Edit) -> Edit {
     let (pointer, value) = if edit.field == "/description" {

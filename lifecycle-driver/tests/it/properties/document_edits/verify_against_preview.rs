@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::EditEffect;
+use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
 use lifecycle_core::spec::{ClusterDocument, Field, Replaces};
 use lifecycle_driver::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Status,
@@ -60,7 +61,11 @@ pub(crate) async fn verify_edit<B: BackEnd>(
     let before = back_end.status().await;
     let preview = back_end.preview(wanted).await;
     let preview = preview.map_err(|error| format!("no preview: {error}"))?;
-    check_preview_against_table::<B>(edit, &preview)?;
+    if ignored_cluster_values(wanted, B::MANAGED_BY).is_empty() {
+        check_preview_against_table::<B>(edit, &preview)?;
+    } else {
+        check_equal("an ignored field is accepted", &preview.feasible, &false)?;
+    }
     if !preview.feasible {
         let options = ApplyOptions::new().approve_repave(true);
         let Err(refusal) = back_end.apply(wanted, &options).await else {
@@ -74,10 +79,13 @@ pub(crate) async fn verify_edit<B: BackEnd>(
         }
         return check_equal("requests before the refusal", &back_end.write_count(), &0);
     }
+    let is_listed =
+        |pool: &str| pool == "control-plane" || wanted.workers.iter().any(|it| it.name == pool);
+    let loses_a_pool = before.nodes.iter().any(|node| !is_listed(&node.pool));
     check_equal(
         "needs an approval",
         &preview.needs_approval,
-        &!preview.replaces.is_empty(),
+        &(loses_a_pool || !preview.replaces.is_empty()),
     )?;
     if preview.needs_approval {
         let refusal = back_end.apply(wanted, &ApplyOptions::new()).await;
@@ -122,10 +130,20 @@ async fn check_converged<B: BackEnd>(
     if B::MANAGED_BY == ManagedBy::Palette {
         check_describe_has_field(edit, wanted, &described)?;
     }
-    let applied = back_end.apply(&described, &ApplyOptions::new()).await;
-    let applied = applied.map_err(|error| format!("as described: {error}"))?;
-    check_equal("changes as described", &*applied.changes, &[])?;
-    check_equal("requests afterwards", &back_end.write_count(), &sent)
+    for _ in 0..2 {
+        let applied = back_end.apply(&described, &ApplyOptions::new()).await;
+        let applied = applied.map_err(|error| format!("as described: {error}"))?;
+        check_equal("changes as described", &*applied.changes, &[])?;
+    }
+    // The description names other settings than the document, which one write records on Palette.
+    let most = sent + usize::from(B::MANAGED_BY == ManagedBy::Palette);
+    check_equal(
+        "requests afterwards",
+        &back_end.write_count().max(most),
+        &most,
+    )?;
+    let again = back_end.describe(&wanted.name).await.unwrap();
+    check_equal("description afterwards", &json!(again), &json!(described))
 }
 
 /// Checks that `describe` includes the edited field. Applying its output would not reveal a missing field, because

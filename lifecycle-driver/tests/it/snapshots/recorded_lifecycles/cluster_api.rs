@@ -94,6 +94,7 @@ fn match_failure(event: &EventKind) -> Option<()> {
 pub(super) async fn record_lifecycle() -> String {
     let mut cluster = small_cluster();
     cluster.managed_by = ManagedBy::ClusterApi;
+    cluster.features = Default::default();
     cluster.control_plane.machines.availability_zones.clear();
     cluster.workers[0].machines.availability_zones.clear();
     let management = FakeManagementCluster::start(cluster.image.as_deref().unwrap()).await;

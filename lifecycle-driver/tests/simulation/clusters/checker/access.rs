@@ -1,10 +1,11 @@
-//! A cluster's namespaces and role bindings, keyed so that each namespace and each grant is a setting of its own.
+//! A cluster's namespaces, role bindings and taints, keyed so that each one is a setting of its own.
+
+use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
 use testbed::palette::ClusterSummary;
 
-use super::wanted::Settings;
-use crate::clusters::other_people::OWN_KEY;
+use super::wanted::{Settings, by_taint_key};
 use crate::differences::{entries, items};
 
 /// Identifies one role for one subject.
@@ -16,7 +17,7 @@ fn grant_key(namespace: &Value, role: [&Value; 2], subject: [&Value; 3]) -> Stri
     words.join(" ")
 }
 
-/// Replaces the two lists in the cluster's `resources`.
+/// Replaces the two lists in the cluster's `resources`, and the taints of its pools.
 pub(super) fn with_keyed_resources(mut cluster: ClusterSummary) -> ClusterSummary {
     let resources = &mut cluster.settings["resources"];
     let mut namespaces = Map::new();
@@ -40,40 +41,44 @@ pub(super) fn with_keyed_resources(mut cluster: ClusterSummary) -> ClusterSummar
     }
 
     *resources = json!({"namespaces": namespaces, "grants": grants});
+    for pool in cluster.settings["pools"]
+        .as_object_mut()
+        .unwrap()
+        .values_mut()
+    {
+        pool["config"]["taints"] = by_taint_key(&pool["config"]["taints"]);
+    }
     cluster
 }
 
-/// Gives equal numbers the same form. Zero means no limit.
+/// Gives equal numbers the same form. Zero and -1 mean no limit.
 fn number(value: &Value) -> Value {
-    json!(value.as_f64().filter(|number| *number != 0.0))
+    json!(value.as_f64().filter(|number| *number > 0.0))
 }
 
-/// No document names the removal of a namespace, or a quota that it omits.
-pub(super) fn add_namespaces(wanted: &mut Settings, document: &Value) {
-    for namespace in items(&document["namespaces"]) {
-        let path = format!(
-            "resources/namespaces/{}",
-            namespace["name"].as_str().unwrap()
-        );
-        wanted.set(&format!("{path}/exists"), "namespaces", &true.into());
-        for (limit, value) in entries(namespace).filter(|(_, value)| value.is_number()) {
-            wanted.set(&format!("{path}/{limit}"), "namespaces", &number(value));
+/// No document names the removal of a namespace.
+pub(super) fn add_namespaces(wanted: &mut Settings, document: &Value, stored: &Value) {
+    let listed = items(&document["namespaces"]).map(|it| (it["name"].as_str().unwrap(), it));
+    let unlisted =
+        entries(&stored["resources"]["namespaces"]).map(|(name, _)| (&**name, &Value::Null));
+    for (name, namespace) in BTreeMap::from_iter(unlisted.chain(listed)) {
+        let path = format!("resources/namespaces/{name}");
+        if !namespace.is_null() {
+            wanted.set(&format!("{path}/exists"), "namespaces", &true.into());
+        }
+        for limit in ["cpu_cores", "memory_mib", "gpu_limit"] {
+            wanted.set(
+                &format!("{path}/{limit}"),
+                "namespaces",
+                &number(&namespace[limit]),
+            );
+            wanted.last().is_named = !namespace[limit].is_null();
         }
     }
 }
 
-/// A document with `role_bindings` revokes the grants of earlier documents, and never those of other people.
 pub(super) fn add_grants(wanted: &mut Settings, document: &Value, stored: &Value) {
-    if document["role_bindings"].is_null() {
-        return;
-    }
-
     let mut grants = Map::new();
-    for (key, _) in
-        entries(&stored["resources"]["grants"]).filter(|(key, _)| !key.contains(OWN_KEY))
-    {
-        grants.insert(key.clone(), Value::Null);
-    }
     let default_kind = json!("ClusterRole");
     for binding in items(&document["role_bindings"]) {
         let role = [
@@ -86,7 +91,5 @@ pub(super) fn add_grants(wanted: &mut Settings, document: &Value, stored: &Value
         }
     }
 
-    for (key, value) in &grants {
-        wanted.set(&format!("resources/grants/{key}"), "role_bindings", value);
-    }
+    wanted.set_entries("resources/grants", "role_bindings", &grants.into(), stored);
 }

@@ -1,4 +1,4 @@
-//! Promise 3: no node is replaced without an approval of that very change.
+//! Promise 3: no node is replaced, and no pool with nodes is removed, without an approval of that very change.
 
 use serde_json::Value;
 use testbed::palette::{ClusterSummary, NodeSummary};
@@ -9,6 +9,7 @@ use super::{Checker, Transition};
 use crate::checks::{Check, Verdict};
 use crate::clusters::documents::{INFRA_PROFILE, Subject};
 use crate::clusters::steps::Command;
+use crate::differences::items;
 use crate::exemptions::Exemption;
 use crate::requests::APPROVAL_ANNOTATION;
 
@@ -71,6 +72,38 @@ impl Checker {
             self.approvals
                 .insert(transition.after.uid.clone(), run.subject_document().clone());
         }
+    }
+
+    pub(super) fn check_removals_are_approved(&self, transition: &Transition<'_>) -> Vec<Verdict> {
+        let Transition {
+            write,
+            before,
+            after,
+            ..
+        } = transition;
+        let run = &self.runs[&write.process];
+        let is_removed = |pool: &str| {
+            !before.settings["pools"][pool].is_null() && after.settings["pools"][pool].is_null()
+        };
+        let nodes = before
+            .nodes
+            .iter()
+            .filter(|node| node.has_joined && is_removed(&node.pool));
+        let verdicts = nodes.map(|node| {
+            let mut stored = run
+                .stored_approval
+                .iter()
+                .chain(self.stored_approval(before));
+            let is_approved = run.has_own_approval()
+                || stored.any(|it| items(&it["workers"]).all(|pool| pool["name"] != node.pool));
+            let is_recent = self.has_just_changed(write, before, &["pools", &node.pool]);
+            Check::Approval
+                .requires(is_approved, || {
+                    format!("{} and removed pool {}", self.describe(write), node.pool)
+                })
+                .unless(is_recent, Exemption::ChangeBeforeRequest)
+        });
+        verdicts.collect()
     }
 
     pub(super) fn check_approval(

@@ -34,7 +34,44 @@ fn accepts(pool: &Value, machine: &MachineSummary) -> bool {
         && machine.boot_disk_bytes >= minimum("min_disk_gb") * 1_000_000_000
 }
 
+fn has_ignored_field(document: &Value) -> bool {
+    let fields = [
+        "/drain_deadline_s",
+        "/erase",
+        "/machines/spread_by",
+        "/max_unhealthy",
+        "/on_drain_deadline",
+    ];
+    pools_of(document).any(|pool| fields.iter().any(|field| pool.pointer(field).is_some()))
+}
+
+/// Whether `values` lacks the top-level keys of a pack that has several.
+fn has_partial_values(document: &Value) -> bool {
+    let packs = items(&document["cluster_profile"]["packs"])
+        .chain(items(&document["addon_profiles"][0]["packs"]));
+    packs
+        .filter_map(|pack| pack["values"].as_str())
+        .any(|values| !values.contains("pack:"))
+}
+
 impl Checker {
+    /// Whether a free machine meets only the constraints that Palette sends to MAAS.
+    fn may_get_unsuitable_machine(&self, subject: Subject, document: &Value) -> bool {
+        let machines = self.region.machines();
+        pools_of(document).any(|pool| {
+            let mut sent = pool.clone();
+            sent["machines"]["min_disk_gb"].take();
+            if subject == Subject::Gateway && self.cluster(subject).is_none() {
+                sent["machines"]["tags"].take();
+            }
+            machines.iter().any(|it| {
+                let mut any_architecture = it.clone();
+                "amd64".clone_into(&mut any_architecture.architecture);
+                it.status == "Ready" && accepts(&sent, &any_architecture) && !accepts(pool, it)
+            })
+        })
+    }
+
     /// Whether some pool may find too few free machines, after the other pools have taken what they may need.
     pub(super) fn may_lack_machines(&self, subject: Subject, document: &Value) -> bool {
         let nodes = self.cluster(subject).map(|it| it.nodes).unwrap_or_default();
@@ -109,8 +146,10 @@ impl Checker {
             | "E_NO_SPARE_SINGLE_NODE"
             | "E_CONTRACT_WOULD_LOSE_CAPACITY"
             | "E_AZ_NO_MACHINES" => self.may_lack_machines(subject, document),
+            "E_UNSENT_CONSTRAINT" => self.may_get_unsuitable_machine(subject, document),
             "E_UNSUPPORTED" => {
                 is_other_cluster
+                    || has_ignored_field(document)
                     || shrinks_control_plane
                     || has_proxy && !self.palette.rules().gateways_have_proxy_values
             }
@@ -137,7 +176,7 @@ impl Checker {
             "E_DOWNGRADE" => is_older,
             "E_PCG_SHRINK" => shrinks_control_plane,
             "NOT_FOUND" | "E_NOT_FOUND" => lacks_addon,
-            "E_INVALID" if lacks_addon => true,
+            "E_INVALID" if lacks_addon || has_partial_values(document) => true,
             "E_INVALID" => items(&document["update_order"])
                 .any(|name| pools_of(document).all(|it| it["name"] != *name)),
             _ => false,

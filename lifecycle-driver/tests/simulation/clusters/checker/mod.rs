@@ -4,6 +4,7 @@
 
 mod access;
 mod approvals;
+mod authors;
 mod blockers;
 mod claims;
 mod limits;
@@ -27,6 +28,7 @@ use testbed::Region;
 use testbed::maas::MachineSummary;
 use testbed::palette::{ClusterSummary, NodeSummary, Palette};
 
+use self::authors::Authors;
 use self::run::{ReviewedPlan, Run};
 use super::documents::Subject;
 use super::other_people::TROUBLE_SECONDS;
@@ -49,8 +51,8 @@ pub(super) struct Checker {
     pub(super) created_with: BTreeMap<Subject, Value>,
     /// The document for which each cluster stores an approval, by the cluster's UID.
     approvals: BTreeMap<String, Value>,
-    /// The fields of the add-on's entry that a document has ever had. A later document resets what it omits of them.
-    add_on_fields: BTreeSet<String>,
+    /// By the cluster's UID.
+    authors: BTreeMap<String, Authors>,
     runs: BTreeMap<usize, Run>,
     last_plan: Option<ClusterPreview>,
     stored: RegionState,
@@ -108,7 +110,7 @@ impl Checker {
             saved_plan: None,
             created_with: BTreeMap::new(),
             approvals: BTreeMap::new(),
-            add_on_fields: BTreeSet::new(),
+            authors: BTreeMap::new(),
             runs: BTreeMap::new(),
             last_plan: None,
             stored: RegionState::default(),
@@ -228,6 +230,8 @@ impl Checker {
                 continue;
             };
             let changes = differences(&[], &old.settings, &new.settings);
+            let authors = self.authors.entry(new.uid.clone()).or_default();
+            authors.record_changes(&changes, author == OUTSIDE);
             keys.extend(changes.iter().map(|it| setting_key(new, &it.path)));
 
             let has_changed = |node: &&NodeSummary| {
@@ -296,8 +300,7 @@ impl Checker {
             .remaining_work
             .duties(&self.ours(&self.palette.clusters()));
         run.lost_bmcs.clone_from(&self.lost_bmcs);
-        self.add_on_fields
-            .extend(entries(&run.document["addon_profiles"][0]).map(|(field, _)| field.clone()));
+
         run.stored_approval = cluster
             .as_ref()
             .and_then(|it| self.stored_approval(it))
@@ -340,6 +343,19 @@ impl Checker {
             self.trace
                 .record_all(self.check_run_against_plan(&run, result));
             self.trace.record_all(self.check_machines_are_back_on(&run));
+            if result.is_ok()
+                && run.applies_document()
+                && !run.is_disturbed
+                && !run.is_elsewhere
+                && let Some(cluster) = self.cluster(run.subject())
+            {
+                let authors = self.authors.entry(cluster.uid).or_default();
+                authors.record_finished_apply(
+                    run.subject(),
+                    run.subject_document(),
+                    &cluster.settings,
+                );
+            }
         }
         self.last_plan = run.plan;
     }
@@ -406,6 +422,7 @@ impl Checker {
         self.trace
             .record_all(self.check_profiles_in_use(write, &before, &after));
         for cluster in &after.clusters {
+            self.record_document(write.process, cluster);
             match before.clusters.iter().find(|it| it.uid == cluster.uid) {
                 Some(before) => self.check_transition(write, before, cluster),
                 None => {
@@ -422,6 +439,14 @@ impl Checker {
         run.stopped
             .extend(write.system_id.clone().filter(|_| write.kind.takes_down()));
         self.has_forced_deletion |= run.command == Command::ForceDelete;
+    }
+
+    fn record_document(&mut self, process: usize, cluster: &ClusterSummary) {
+        let run = &self.runs[&process];
+        if run.applies_document() && self.is_ours(cluster, run.subject()) {
+            let authors = self.authors.entry(cluster.uid.clone()).or_default();
+            authors.record_document(run.subject(), run.subject_document(), &cluster.settings);
+        }
     }
 
     fn check_transition(&mut self, write: &Write, before: &ClusterSummary, after: &ClusterSummary) {
@@ -448,9 +473,11 @@ impl Checker {
         self.trace.record_all(self.check_settings(&transition));
         self.trace.record_all(self.check_overrides(&transition));
         self.trace
-            .record_all(self.check_add_on_keeps_its_settings(&transition));
+            .record_all(self.check_profiles_keep_their_settings(&transition));
         self.check_choice(write, Some(&transition));
         self.check_losses(&transition);
+        self.trace
+            .record_all(self.check_removals_are_approved(&transition));
         self.record_approval(&transition);
     }
 

@@ -118,6 +118,18 @@ impl Checker {
                 ),
             );
             verdicts.extend(self.check_planned_nodes_are_gone(run, plan, &cluster));
+            let added = cluster
+                .nodes
+                .iter()
+                .filter(|node| run.first_nodes.iter().all(|it| it.uid != node.uid));
+            let mut machines = added.filter_map(|node| self.region.machine(&node.system_id));
+            let unsuitable =
+                machines.find(|it| it.architecture.starts_with("arm64") && run.access.has_maas());
+            verdicts.push(
+                Check::MatchesDocument
+                    .forbids(unsuitable.map(|it| format!("{outcome} on {}", it.hostname))),
+            );
+
             // A replacement answers only for the successors.
             let is_successor = |node: &&NodeSummary| {
                 run.losses.named.values().any(|pool| *pool == node.pool)
@@ -145,6 +157,7 @@ impl Checker {
                 run.subject(),
                 run.subject_document(),
                 run.is_creation,
+                run.prunes(),
             ));
         }
         verdicts
@@ -163,7 +176,7 @@ impl Checker {
                 let is_exceeded = run.max_lost().is_some_and(|limit| u64::from(lost) > limit);
                 Some(Check::BlockerExists.requires(is_exceeded, || error))
             }
-            "E_CAPACITY" | "E_NO_SPARE"
+            "E_CAPACITY" | "E_NO_SPARE" | "E_UNSENT_CONSTRAINT"
                 if !matches!(run.command, Command::Scale(_) | Command::ResizeGateway(_)) =>
             {
                 Some(self.check_blocker_exists(run.subject(), error, run.subject_document()))
@@ -227,18 +240,7 @@ impl Checker {
         let has_pending_repave = !plan.replaces.is_empty() && self.has_upgraded_profile;
         // So can a change that Palette has not finished.
         let is_held = plan.blockers.iter().all(|it| it.code == "E_IN_MAINTENANCE");
-        // An interrupted run may have recorded an add-on that it never attached. Dropping that record changes no
-        // profile.
-        let is_unchanged = plan.changes.iter().all(|it| {
-            matches!(
-                it,
-                Change::AddonProfile {
-                    from: None,
-                    to: None,
-                    ..
-                }
-            )
-        });
+        let is_unchanged = plan.changes.is_empty();
 
         let is_blocked_by_others =
             !plan.feasible && is_unchanged && (has_pending_repave || is_held);

@@ -73,6 +73,7 @@ fn lines_of(entry: &Value) -> Vec<String> {
     let values = Vec::from_iter(
         values_of(entry)
             .lines()
+            .map(bare)
             .filter(|it| !is_patched(it))
             .map(str::to_owned),
     );
@@ -85,15 +86,20 @@ fn entry_of<'a>(profile: &'a Value, pack: &str) -> &'a Value {
         .unwrap_or(&Value::Null)
 }
 
-/// Returns a line of a pack that neither its profile nor the document's `profile` has.
+/// Returns a line of a pack that neither its profile nor the document's `profile` has, except for other people's line
+/// in a pack that it omits.
 pub(super) fn find_unnamed_override<'a>(
     name: &str,
     pack: &'a Value,
     profile: &Value,
 ) -> Option<&'a str> {
-    let named = lines_of(entry_of(profile, name));
+    let entry = entry_of(profile, name);
+    let named = lines_of(entry);
     overridden_lines(pack).find(|line| {
-        !named.contains(&line.replace('"', "")) && !RANGES.iter().any(|it| line.starts_with(it))
+        let is_kept = entry.is_null() && line.contains(OWN_TEXT);
+        !is_kept
+            && !named.contains(&line.replace('"', ""))
+            && !RANGES.iter().any(|it| line.starts_with(it))
     })
 }
 
@@ -145,38 +151,65 @@ impl Checker {
         verdicts.collect()
     }
 
-    /// An add-on keeps the manifests that people have attached, and the values that no document has ever named.
-    pub(super) fn check_add_on_keeps_its_settings(
+    /// A profile keeps the manifests that people have attached, and the values that no document has named.
+    pub(super) fn check_profiles_keep_their_settings(
         &self,
         transition: &Transition<'_>,
     ) -> Vec<Verdict> {
-        let [before, after] =
-            [transition.before, transition.after].map(|it| &it.settings["profiles"][ADD_ON]);
-        if before == after || after.is_null() {
-            return Vec::new();
-        }
-
+        let authors = self.authors_of(transition.after);
+        let prunes = self.runs[&transition.write.process].prunes();
         let settings = [
-            ("/packs/nginx/manifests", OWN_KEY, "manifests"),
-            ("/packs/nginx/values", OWN_TEXT, "packs"),
-            ("/variables/region", OWN_TEXT, "variables"),
+            (
+                ["profiles", ADD_ON, "packs", "nginx", "manifests"].as_slice(),
+                OWN_KEY,
+                5,
+            ),
+            (
+                &["profiles", ADD_ON, "packs", "nginx", "values"],
+                OWN_TEXT,
+                4,
+            ),
+            (&["profiles", ADD_ON, "variables", "region"], OWN_TEXT, 4),
+            (
+                &["profiles", INFRA_PROFILE, "packs", "cni-calico", "values"],
+                OWN_TEXT,
+                4,
+            ),
+            (
+                &["profiles", INFRA_PROFILE, "variables", "region"],
+                OWN_TEXT,
+                4,
+            ),
         ];
-        let is_recent =
-            self.has_just_changed(transition.write, transition.after, &["profiles", ADD_ON]);
-        let verdicts = settings.into_iter().filter_map(|(path, text, field)| {
-            let has_text = |profile: &Value| {
-                profile
-                    .pointer(path)
-                    .is_some_and(|it| it.to_string().contains(text))
-            };
-            (has_text(before) && !self.add_on_fields.contains(field)).then(|| {
-                Check::Overrides
-                    .requires(has_text(after), || {
-                        format!("{} and changed {path}", self.describe(transition.write))
-                    })
-                    .unless(is_recent, Exemption::ChangeBeforeRequest)
-            })
-        });
+
+        let verdicts = settings
+            .into_iter()
+            .filter_map(|(path, text, named_depth)| {
+                let [before, after] = [transition.before, transition.after]
+                    .map(|it| &it.settings["profiles"][path[1]]);
+                let has_text = |profile: &Value| {
+                    path[2..]
+                        .iter()
+                        .fold(profile, |it, key| &it[key])
+                        .to_string()
+                        .contains(text)
+                };
+                let may_reset =
+                    authors.has_named(&path[..named_depth]) || prunes && path[1] == INFRA_PROFILE;
+                let is_recent =
+                    self.has_just_changed(transition.write, transition.after, &path[..2]);
+                (before != after && !after.is_null() && has_text(before) && !may_reset).then(|| {
+                    Check::Overrides
+                        .requires(has_text(after), || {
+                            format!(
+                                "{} and changed {}",
+                                self.describe(transition.write),
+                                path.join("/")
+                            )
+                        })
+                        .unless(is_recent, Exemption::ChangeBeforeRequest)
+                })
+            });
         verdicts.collect()
     }
 

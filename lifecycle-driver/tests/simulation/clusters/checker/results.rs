@@ -1,6 +1,6 @@
 //! Promise 6: an applied cluster or gateway matches its document, and nothing is leaked.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use testbed::palette::ClusterSummary;
 
 use super::Checker;
@@ -8,7 +8,7 @@ use super::outcomes::is_settled;
 use super::profiles::{find_missing_override, find_unnamed_override, profile_in};
 use super::wanted::wanted_settings;
 use crate::checks::{Check, Verdict};
-use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
+use crate::clusters::documents::{INFRA_PROFILE, Subject};
 use crate::differences::entries;
 use crate::exemptions::Exemption;
 
@@ -53,34 +53,30 @@ impl Checker {
         });
     }
 
-    /// Compares every setting that a document names with what Palette stores.
+    /// Compares every setting that a document names, or has to remove, with what Palette stores.
     pub(crate) fn check_matches(
         &self,
         subject: Subject,
         document: &Value,
         is_new: bool,
+        prunes: bool,
     ) -> Vec<Verdict> {
         let Some(cluster) = self.cluster(subject) else {
             return vec![
                 Check::MatchesDocument.fails(format_args!("{} does not exist", subject.name())),
             ];
         };
-        let drops_annotations = json!(self.palette.rules())["annotations"] == "drop";
-
-        let wanted = wanted_settings(subject, document, &cluster.settings);
+        let authors = self.authors_of(&cluster);
+        let mut wanted = wanted_settings(subject, document, &cluster.settings);
+        wanted.retain(|it| authors.must_match(it, prunes));
         let mismatches = wanted.iter().filter_map(|it| {
             let mismatch = it.find_mismatch(&cluster.settings)?;
             let is_gateway_tag = subject == Subject::Gateway && it.field == "tags";
-            let is_removed_add_on =
-                it.path == ["profiles", ADD_ON] && profile_in(document, ADD_ON).is_null();
+
             Some(
                 Check::MatchesDocument
                     .fails(mismatch)
-                    .unless(is_new && is_gateway_tag, Exemption::NewGatewayTags)
-                    .unless(
-                        drops_annotations && is_removed_add_on,
-                        Exemption::DroppedAnnotation,
-                    ),
+                    .unless(is_new && is_gateway_tag, Exemption::NewGatewayTags),
             )
         });
         let mut verdicts = Vec::from_iter(mismatches);

@@ -126,7 +126,11 @@ impl Run {
     pub(crate) const fn only_reads(&self) -> bool {
         matches!(
             self.command,
-            Command::SavePlan(_) | Command::SaveDeletionPlan | Command::Describe | Command::Inspect
+            Command::SavePlan(_)
+                | Command::SavePruningPlan
+                | Command::SaveDeletionPlan
+                | Command::Describe
+                | Command::Inspect
         ) || self.is_elsewhere
     }
 
@@ -152,6 +156,11 @@ impl Run {
             Subject::Cluster => &self.document,
             Subject::Gateway => &self.gateway_document,
         }
+    }
+
+    pub(crate) fn prunes(&self) -> bool {
+        let is_asked = matches!(self.command, Command::Apply(apply) if apply.prune);
+        is_asked || self.saved_plan.iter().any(|plan| plan.prune == Some(true))
     }
 
     pub(crate) fn max_lost(&self) -> Option<u64> {

@@ -4,6 +4,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use testbed::palette::ClusterSummary;
 
+use super::authors::Authors;
 use super::run::Run;
 use super::wanted::{Setting, wanted_settings};
 use super::{Checker, PaletteState, Transition};
@@ -16,7 +17,7 @@ use crate::region_state::{RegionState, is_named};
 use crate::requests::{Kind, Write};
 
 impl Run {
-    fn applies_document(&self) -> bool {
+    pub(super) fn applies_document(&self) -> bool {
         use Command::*;
         matches!(self.command, Apply(_) | ApplyGateway(_))
     }
@@ -28,15 +29,19 @@ impl Run {
             (_, ["annotations", key]) if key.starts_with("palette-maas/") => true,
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
+            (_, ["labels", key]) if key.starts_with("palette-maas-managed-") => {
+                self.applies_document()
+            }
             (Command::Replace(_) | Command::ResumeReplacement, ["labels", key]) => {
                 key.starts_with("palette-maas-replacing-")
             }
             (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
                 true
             }
-            (Command::Scale(size), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
-                scaled == pool && change.after == size
-            }
+            (
+                Command::Scale(size),
+                ["pools", pool, "size"] | ["pools", pool, "config", "size" | "minSize" | "maxSize"],
+            ) => scaled == pool && change.after == size,
             (
                 Command::ResizeGateway(size),
                 ["pools", _, "size"] | ["pools", _, "config", "size"],
@@ -72,6 +77,10 @@ impl Run {
 }
 
 impl Checker {
+    pub(super) fn authors_of(&self, cluster: &ClusterSummary) -> Authors {
+        self.authors.get(&cluster.uid).cloned().unwrap_or_default()
+    }
+
     pub(super) fn record_opening_differences(&mut self, process: usize) {
         let run = self
             .runs
@@ -101,7 +110,8 @@ impl Checker {
         } = transition;
         let run = &self.runs[&write.process];
         let mut wanted = wanted_settings(run.subject(), run.subject_document(), &before.settings);
-        wanted.retain(|_| run.applies_document());
+        let authors = self.authors_of(after);
+        wanted.retain(|it| run.applies_document() && authors.may_write(it, run.prunes()));
 
         let mut verdicts = Vec::new();
         for change in changes.iter().filter(|it| !run.names_directly(it)) {

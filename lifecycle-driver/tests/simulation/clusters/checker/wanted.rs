@@ -1,27 +1,45 @@
-//! What a document asks Palette to store. Any other setting must stay as it is.
+//! What a document asks Palette to store, and the defaults of what it omits. Any other setting must stay as it is.
+
+use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
 use super::access::{add_grants, add_namespaces};
 use super::results::control_plane_name;
-use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
+use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, LATEST_INFRA, Subject};
 use crate::differences::{Difference, differences, entries, items};
 
 /// Values that mean the same as a missing one.
-const DEFAULTS: [(&str, &str); 4] = [
+const DEFAULTS: [(&str, &str); 5] = [
+    ("timezone", "UTC"),
     ("spectroComponentsUpgradeForbidden", "false"),
     ("archType", "amd64"),
     ("type", "RollingUpdateScaleOut"),
     ("skipK8sUpgrade", "disabled"),
 ];
 
-/// A stored setting that a document names.
+/// The fields whose value `--prune` keeps.
+const NOT_PRUNED: [&str; 9] = [
+    "annotations",
+    "health_check_override",
+    "kubeadm_override",
+    "max_size",
+    "min_size",
+    "namespaces",
+    "pause_agent_upgrades",
+    "role_bindings",
+    "time_zone",
+];
+
+/// A stored setting that a document names or omits.
 pub(super) struct Setting {
     pub(super) path: Vec<String>,
     /// The word with which a plan names its change.
     pub(super) field: &'static str,
     /// Absent if the value does not follow from the document alone.
     value: Option<Value>,
+    pub(super) is_named: bool,
+    pub(super) is_prunable: bool,
 }
 
 fn is_default(name: &str, value: &Value) -> bool {
@@ -79,8 +97,43 @@ pub(super) struct Settings(Vec<Setting>);
 
 impl Settings {
     fn add(&mut self, path: &str, field: &'static str, value: Option<Value>) {
-        let path = path.split('/').map(str::to_owned).collect();
-        self.0.push(Setting { path, field, value });
+        self.add_at(path.split('/').map(str::to_owned).collect(), field, value);
+    }
+
+    fn add_at(
+        &mut self,
+        path: Vec<String>,
+        field: &'static str,
+        value: Option<Value>,
+    ) -> &mut Setting {
+        self.0.push(Setting {
+            is_named: value != Some(Value::Null),
+            is_prunable: !NOT_PRUNED.contains(&field) && path.get(1).is_none_or(|it| it != ADD_ON),
+            path,
+            field,
+            value,
+        });
+        self.0.last_mut().unwrap()
+    }
+
+    pub(super) fn last(&mut self) -> &mut Setting {
+        self.0.last_mut().unwrap()
+    }
+
+    /// Adds one setting for each key that the document or Palette has.
+    pub(super) fn set_entries(
+        &mut self,
+        path: &str,
+        field: &'static str,
+        named: &Value,
+        stored: &Value,
+    ) {
+        let keys = entries(named).chain(entries(path.split('/').fold(stored, |it, key| &it[key])));
+        for key in BTreeSet::from_iter(keys.map(|(key, _)| key)) {
+            let path = path.split('/').chain([&**key]).map(str::to_owned).collect();
+            let setting = self.add_at(path, field, Some(named[key].clone()));
+            setting.is_prunable |= field == "annotations" && named.is_object();
+        }
     }
 
     pub(super) fn set(&mut self, path: &str, field: &'static str, value: &Value) {
@@ -88,7 +141,7 @@ impl Settings {
     }
 }
 
-/// Returns the settings that a document names. `stored` has the sizes that an autoscaler owns.
+/// Returns the settings of a document. `stored` has the entries that it omits, and the sizes that an autoscaler owns.
 pub(super) fn wanted_settings(subject: Subject, document: &Value, stored: &Value) -> Vec<Setting> {
     let mut wanted = Settings::default();
     wanted.set("cloud/domain", "domain", &document["domain"]);
@@ -106,7 +159,10 @@ pub(super) fn wanted_settings(subject: Subject, document: &Value, stored: &Value
             let tags =
                 items(&document["tags"]).map(|it| it.as_str().unwrap().split_once(':').unwrap());
             wanted.set("cloud/enableLxdVm", "vm_hosts", &document["vm_hosts"]);
-            wanted.set("labels", "tags", &Value::from_iter(tags));
+            wanted.set_entries("labels", "tags", &Value::from_iter(tags), stored);
+            wanted
+                .0
+                .retain(|it| !it.path.last().unwrap().starts_with("palette-maas-"));
             wanted.set(
                 "annotations/description",
                 "description",
@@ -115,16 +171,16 @@ pub(super) fn wanted_settings(subject: Subject, document: &Value, stored: &Value
             add_patching(&mut wanted, &document["features"]["machine_management"]);
             add_schedules(&mut wanted, &document["features"]);
             add_pools(&mut wanted, document, stored);
-            add_profiles(&mut wanted, document);
-            add_namespaces(&mut wanted, document);
+            add_profiles(&mut wanted, document, stored);
+            add_namespaces(&mut wanted, document, stored);
             add_grants(&mut wanted, document, stored);
-            if let Some(is_paused) = document.get("pause_agent_upgrades") {
-                let path = "annotations/spectroComponentsUpgradeForbidden";
-                wanted.set(path, "pause_agent_upgrades", &is_paused.to_string().into());
-            }
-            if let Some(zone) = document.get("time_zone") {
-                wanted.set("config/timezone", "time_zone", zone);
-            }
+            let is_paused = json!(document.get("pause_agent_upgrades").map(Value::to_string));
+            wanted.set(
+                "annotations/spectroComponentsUpgradeForbidden",
+                "pause_agent_upgrades",
+                &is_paused,
+            );
+            wanted.set("config/timezone", "time_zone", &document["time_zone"]);
         }
     }
     wanted.0
@@ -183,7 +239,7 @@ fn add_schedules(wanted: &mut Settings, features: &Value) {
 fn add_pools(wanted: &mut Settings, document: &Value, stored: &Value) {
     let control_plane = control_plane_name(stored);
     let path = format!("pools/{control_plane}");
-    add_pool(wanted, &path, &document["control_plane"], &Value::Null);
+    add_pool(wanted, &path, &document["control_plane"], stored);
     let allows_workloads = &document["control_plane"]["allow_workloads"];
     wanted.set(
         &format!("{path}/config/useControlPlaneAsWorker"),
@@ -194,7 +250,7 @@ fn add_pools(wanted: &mut Settings, document: &Value, stored: &Value) {
     for pool in items(&document["workers"]) {
         let name = pool["name"].as_str().unwrap();
         let path = format!("pools/{name}");
-        add_pool(wanted, &path, pool, &stored["pools"][name]);
+        add_pool(wanted, &path, pool, stored);
         wanted.set(&format!("{path}/config/name"), "", &pool["name"]);
         wanted.set(&format!("{path}/config/labels"), "", &json!(["worker"]));
         wanted.set(
@@ -212,6 +268,9 @@ fn add_pools(wanted: &mut Settings, document: &Value, stored: &Value) {
             "skip_update",
             &skips,
         );
+        // A pool waits for its turn by skipping updates.
+        wanted.last().is_named =
+            !pool["skip_update"].is_null() || !document["update_order"].is_null();
     }
 
     for (name, _) in entries(&stored["pools"]) {
@@ -221,35 +280,46 @@ fn add_pools(wanted: &mut Settings, document: &Value, stored: &Value) {
     }
 }
 
+pub(super) fn by_taint_key(taints: &Value) -> Value {
+    let taints = items(taints).map(|it| {
+        (
+            it["key"].as_str().unwrap(),
+            format!("{}:{}", it["value"], it["effect"]),
+        )
+    });
+    Value::from_iter(taints)
+}
+
 fn add_pool(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
-    add_size(wanted, path, pool, stored);
+    add_size(
+        wanted,
+        path,
+        pool,
+        path.split('/').fold(stored, |it, key| &it[key]),
+    );
     add_machines(wanted, path, &pool["machines"]);
     wanted.set(
         &format!("{path}/cloud/useLxdVm"),
         "on_vm_hosts",
         &pool["on_vm_hosts"],
     );
-    wanted.set(
-        &format!("{path}/config/additionalLabels"),
-        "labels",
-        &pool["labels"],
-    );
-    wanted.set(&format!("{path}/config/taints"), "taints", &pool["taints"]);
-    if let Some(annotations) = pool.get("annotations") {
-        wanted.set(
-            &format!("{path}/config/additionalAnnotations"),
+    for (key, field, named) in [
+        ("additionalLabels", "labels", pool["labels"].clone()),
+        (
+            "additionalAnnotations",
             "annotations",
-            annotations,
-        );
+            pool["annotations"].clone(),
+        ),
+        ("taints", "taints", by_taint_key(&pool["taints"])),
+    ] {
+        wanted.set_entries(&format!("{path}/config/{key}"), field, &named, stored);
     }
 
     for (key, field) in [
         ("overrideHealthCheckConfiguration", "health_check_override"),
         ("overrideKubeadmConfiguration", "kubeadm_override"),
     ] {
-        if let Some(text) = pool.get(field) {
-            wanted.set(&format!("{path}/config/{key}"), field, text);
-        }
+        wanted.set(&format!("{path}/config/{key}"), field, &pool[field]);
     }
 
     let strategy = match &pool["rolling_update"] {
@@ -268,15 +338,14 @@ fn add_pool(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
     );
 }
 
-/// An autoscaled pool keeps its size, and its bounds unless the document has some.
+/// An autoscaled pool keeps its size. Bounds that equal the size turn autoscaling off.
 fn add_size(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
     let bounds_of = |min: &Value, max: &Value| {
         min.as_u64()
             .zip(max.as_u64())
             .filter(|(min, max)| min != max)
     };
-    let stored_bounds = bounds_of(&stored["config"]["minSize"], &stored["config"]["maxSize"]);
-    let bounds = bounds_of(&pool["min_size"], &pool["max_size"]).or(stored_bounds);
+    let bounds = bounds_of(&pool["min_size"], &pool["max_size"]);
 
     let size = match bounds {
         Some((min, max)) => json!(
@@ -293,6 +362,9 @@ fn add_size(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
     if let Some((min, max)) = bounds {
         wanted.set(&format!("{path}/config/minSize"), "min_size", &min.into());
         wanted.set(&format!("{path}/config/maxSize"), "max_size", &max.into());
+    } else if stored["config"]["maxSize"].as_u64() > Some(0) {
+        wanted.set(&format!("{path}/config/minSize"), "size", &size);
+        wanted.set(&format!("{path}/config/maxSize"), "size", &size);
     }
 }
 
@@ -317,7 +389,7 @@ fn add_machines(wanted: &mut Settings, path: &str, machines: &Value) {
     );
 }
 
-fn add_profiles(wanted: &mut Settings, document: &Value) {
+fn add_profiles(wanted: &mut Settings, document: &Value, stored: &Value) {
     let add_on = &document["addon_profiles"][0];
     for (name, profile) in [
         (INFRA_PROFILE, &document["cluster_profile"]),
@@ -328,12 +400,26 @@ fn add_profiles(wanted: &mut Settings, document: &Value) {
             wanted.set(&path, name, profile);
             continue;
         }
-        wanted.set(&format!("{path}/version"), name, &profile["version"]);
+        let version = match &profile["version"] {
+            Value::Null => &stored["profiles"][name]["version"],
+            latest if latest == "latest" => &json!(LATEST_INFRA),
+            version => version,
+        };
+        wanted.set(&format!("{path}/version"), name, version);
+
         for (variable, value) in entries(&profile["variables"]) {
             wanted.set(&format!("{path}/variables/{variable}"), "variable", value);
         }
-        // A variable that the document omits returns to its default. `profiles.rs` compares the packs.
-        wanted.add(&format!("{path}/variables"), "variable", None);
-        wanted.add(&format!("{path}/packs"), name, None);
+        // An omitted variable returns to its default. `profiles.rs` compares the packs, and what other people have set.
+        for (field, word) in [("variables", "variable"), ("packs", name)] {
+            wanted.add(&format!("{path}/{field}"), word, None);
+        }
+        for pack in items(&profile["packs"]) {
+            wanted.add(
+                &format!("{path}/packs/{}", pack["name"].as_str().unwrap()),
+                name,
+                None,
+            );
+        }
     }
 }

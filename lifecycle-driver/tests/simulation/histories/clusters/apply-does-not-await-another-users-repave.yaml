@@ -1,6 +1,6 @@
 # a run waits for its nodes: apply sent 4 writes and ended with None
 seed: 167
-start: {document: [{field: cluster_profile/packs/0/values, to: "mtu: 1400\n"}]}
+start: {document: [{field: cluster_profile/packs/0/patch, to: {manifests: {calico: {vethMtu: 1400}}}}]}
 steps:
   - {do: {edit: {field: max_lost, to: 0}}}
   - {do: upgrade_profile}

@@ -268,6 +268,7 @@ fn resolve_profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiErro
         )?);
     }
     cluster_profile::ensure_one_infra_profile(&profiles, "spec.profiles")?;
+    cluster_profile::ensure_distinct_packs(&profiles)?;
     Ok(profiles)
 }
 

@@ -1,5 +1,7 @@
 //! Handlers for reading, replacing, editing and updating a cluster's profiles.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
@@ -75,6 +77,32 @@ pub(crate) fn ensure_one_infra_profile(profiles: &[Profile], place: &str) -> Res
     ))
 }
 
+/// Rejects a pack that two profiles have under one display name. A public record of a run against Palette
+/// (como-technologies/strata) shows the status and the code.
+pub(crate) fn ensure_distinct_packs(profiles: &[Profile]) -> Result<(), ApiError> {
+    let mut owners = BTreeMap::new();
+    for profile in profiles {
+        for pack in profile.packs.iter().filter(|pack| pack.kind != "manifest") {
+            let mut lines = pack.values.lines();
+            let alias =
+                lines.find_map(|line| line.trim().strip_prefix("spectrocloud.com/display-name:"));
+            let name = alias.map_or(&*pack.name, |alias| alias.trim().trim_matches(['"', '\'']));
+            if owners
+                .insert(name, &profile.uid)
+                .is_some_and(|other| *other != profile.uid)
+            {
+                let message = format!("Pack '{name}' is in more than one profile of the cluster");
+                return Err(ApiError::new(
+                    500,
+                    "DuplicateClusterPacksForbidden",
+                    message,
+                ));
+            }
+        }
+    }
+    Ok(())
+}
+
 /// What happens to a cluster's profiles that a request omits.
 #[derive(Clone, Copy)]
 pub(crate) enum OmittedProfiles {
@@ -109,6 +137,7 @@ pub(crate) fn merge_profiles(
         profiles.push(profile);
     }
     ensure_one_infra_profile(&profiles, "profiles")?;
+    ensure_distinct_packs(&profiles)?;
     Ok(profiles)
 }
 

@@ -85,9 +85,10 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     let host = machines
         .iter()
         .find(|machine| machine.hostname == BUILTIN_HOSTNAME);
+    // The other zones of its resource pool have arm64 machines, which Palette could choose for an upgrade.
     let config = json!({
         "size": 1, "clusterConfig": {"domain": "maas"},
-        "machineConfig": {"resourcePool": host.map_or("default", |host| host.pool.as_str())},
+        "machineConfig": {"resourcePool": host.map_or("default", |host| host.pool.as_str()), "azs": ["zone-a"]},
     });
     let Ok(mut cluster) = build_gateway_cluster(state, &uid, &config) else {
         return;

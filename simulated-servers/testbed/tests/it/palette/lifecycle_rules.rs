@@ -177,14 +177,22 @@ async fn patch_adds_a_second_profile_version_and_put_drops_omitted_profiles() {
     let console = PaletteClient::start(CLOCK_SPEED).await;
     let uid = console.create_healthy_cluster("demo", 1, 0).await;
     let path = format!("/v1/spectroclusters/{uid}/profiles");
-    for version in ["1.0.0", "2.0.0"] {
-        let template = json!({"type": "add-on", "packs": [{"name": "nginx", "tag": "1.13.1"}]});
+    for (version, pack, tag, status) in [
+        ("1.0.0", "nginx", "1.13.1", 204),
+        ("2.0.0", "prometheus-operator", "75.9.0", 204),
+        // A cluster can have each pack only once.
+        ("3.0.0", "nginx", "1.12.3", 500),
+    ] {
+        let template = json!({"type": "add-on", "packs": [{"name": pack, "tag": tag}]});
         let body = json!({"metadata": {"name": "web"}, "spec": {"version": version, "template": template}});
         let profile = create(&console, "/v1/clusterprofiles", body).await;
         let publish = format!("/v1/clusterprofiles/{profile}/publish");
         console.send_ok(Method::PATCH, &publish, None).await;
         let body = json!({"profiles": [{"uid": profile}]});
-        console.send_ok(Method::PATCH, &path, Some(body)).await;
+        assert_eq!(
+            console.send(Method::PATCH, &path, Some(body)).await.0,
+            status
+        );
     }
     let attached = console.get(&path).await;
     assert_eq!(attached["profiles"].as_array().map(Vec::len), Some(3));
