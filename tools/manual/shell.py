@@ -48,7 +48,8 @@ class Shell:
         for tool in TOOLS:
             if path := shutil.which(tool):
                 (folder / "bin" / tool).symlink_to(path)
-        shutil.copytree(examples, folder / "examples")
+        # The doctests run in this folder at the same time, and save a plan there for a moment.
+        shutil.copytree(examples, folder / "examples", ignore=shutil.ignore_patterns(".*", "plan.json"))
         environment = {
             "PATH": str(folder / "bin"),
             "HOME": str(self.home),
