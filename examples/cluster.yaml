@@ -41,7 +41,7 @@ cloud_account:
   name: maas-lab
   gateway: maas-gateway
   # The URL for a new account, if the gateway reaches MAAS by another URL than you do.
-  # maas_url: http://10.10.0.2:5240/MAAS
+  # maas_url: http://maas.example:5240/MAAS
 
 # The DNS domain in MAAS for the name of the cluster's API server. You cannot change the domain later.
 domain: lab.test

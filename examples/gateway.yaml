@@ -22,7 +22,7 @@ description: The way into the lab
 # How the installation logs in to Palette. Set either api_key, or user and password.
 palette:
   # URL of the Palette console.
-  url: https://console.spectrocloud.com
+  url: https://palette.example.com
   # Source of the Palette API key.
   api_key: {env: PALETTE_API_KEY}
   # PEM file of the private CA that signed Palette's certificate.
@@ -39,7 +39,7 @@ palette:
 # How the gateway reaches MAAS. `apply` creates a Palette cloud account with these values.
 maas:
   # The MAAS URL that the gateway's nodes use. It must end in /MAAS.
-  url: http://10.10.0.2:5240/MAAS
+  url: http://maas.example:5240/MAAS
   # Source of the MAAS API key.
   api_key: {env: MAAS_API_KEY}
   # Let every Palette project use the cloud account. Default: false.
@@ -107,7 +107,7 @@ proxy:
   http_proxy: http://proxy.example.com:3128
   https_proxy: http://proxy.example.com:3128
   # Hosts, domains and IP ranges that bypass the proxy. Include MAAS, the DNS domain and the three ranges above.
-  no_proxy: [lab.test, 10.10.0.0/24, 10.245.0.0/16, 10.96.0.0/12]
+  no_proxy: [maas.example, lab.test, 10.10.0.0/24, 10.245.0.0/16, 10.96.0.0/12]
   # The proxy user, and the source of that user's password.
   # user: gateway
   # password: {env: PROXY_PASSWORD}

@@ -74,7 +74,7 @@ test('an unhealthy machine is repaired', async () => {
   sick.add(first);
   assert.deepEqual((await driver.previewRepair(allowing())).machines.map(({ name, next }) => [name, next]), [[first, 'restart']]);
   assert.deepEqual((await driver.repair(allowing())).machines, [first]);
-  assert.equal((await driver.previewRepair(document(), { machines: [first] })).machines[0].next, 'restart');
+  assert.equal((await driver.previewRepair(document(), { machines: [first], allowPowerCut: true })).machines[0].next, 'restart');
   await assert.rejects(driver.repair(document(), { machines: ['node99'] }), /machine node99 is not in "lab"/);
   await driver.delete('lab');
 });
@@ -147,4 +147,21 @@ test('deployed machines are adopted and disowned', async (context) => {
   await driver.disown('lab', machines[0]);
   const held = (await driver.machineHolders()).machines.filter((it) => it.holder === 'machine_pool');
   assert.deepEqual(held.map((it) => it.hostname), [machines[1]]);
+});
+
+test('data is lost only with consent', async () => {
+  const driver = new PoolDriver(client);
+  const named = (changes) => ({ ...document({ size: 1, same_machine: true, ...changes }), name: 'consent' });
+  await driver.apply(named({}));
+  await driver.apply(named({ keep_disks: ['sdb'] }));
+  const update = named({ image: 'ubuntu/noble' });
+  assert.equal((await driver.check(update)).ok, false);
+  assert.equal((await driver.check(update, { allow: ['data_loss'] })).ok, true);
+  await assert.rejects(driver.apply(update), { code: 'E_DATA_LOSS' });
+  await assert.rejects(driver.apply(update, { allow: ['everything'] }), /data_loss/);
+
+  await driver.apply(update, { plan: await driver.preview(update, { allow: ['data_loss'] }) });
+  await driver.apply(named({ image: 'ubuntu/noble', keep_disks: ['sdb'] }));
+  await driver.apply(named({}), { allow: ['data_loss'] });
+  await driver.delete('consent');
 });

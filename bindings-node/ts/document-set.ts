@@ -13,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type PruneOptions, type WindowOptions } from './operation-options.js';
+import { type AllowOptions, APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type PruneOptions, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
@@ -43,15 +43,12 @@ export interface SetScheduleOptions {
    * the peaks of all running documents. Default: 1.
    */
   concurrency?: number | undefined;
-  /**
-   * Start no document after a failure. The first cluster that moves to a profile version must then succeed before the
-   * others with that move start.
-   */
+  /** Start no document after a failure. */
   failFast?: boolean | undefined;
 }
 
 /** Options for deleting a {@link DocumentSet}. `timeoutMs` applies to each document. */
-export interface SetLimits extends SetScheduleOptions, Omit<OperationLimits, 'plan'> {
+export interface SetLimits extends AllowOptions, SetScheduleOptions, Omit<OperationLimits, 'plan'> {
   /** The approved plan. If the operation would change anything beyond it, it fails with `PLAN_CHANGED`. */
   plan?: SetPlan;
 }
@@ -186,14 +183,14 @@ export function setArgument(set: DocumentSet): { documents: object[]; unused_pat
 
 /** @internal Returns the argument of a set's preview, and the options that remain for the call. */
 export function setPreviewArgument(
-  set: DocumentSet, given: (OperationOptions & PruneOptions & SetScheduleOptions) | undefined,
+  set: DocumentSet, given: (OperationOptions & AllowOptions & PruneOptions & SetScheduleOptions) | undefined,
 ): { argument: object; options: OperationOptions } {
-  const { concurrency, failFast, prune, ...options } = optionsOf(given);
-  return { argument: { ...setArgument(set), options: { concurrency, failFast, prune } }, options };
+  const { concurrency, failFast, prune, allow, ...options } = optionsOf(given);
+  return { argument: { ...setArgument(set), options: { concurrency, failFast, prune, allow } }, options };
 }
 
 const SET_OPTIONS = {
-  delete: ['signal', 'timeoutMs', 'plan', 'concurrency', 'failFast'],
+  delete: ['signal', 'timeoutMs', 'plan', 'concurrency', 'failFast', 'allow'],
   apply: APPLY_OPTIONS,
 };
 

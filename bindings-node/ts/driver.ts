@@ -21,6 +21,7 @@ import { environment, lifecycle, NativeDriver } from './native.js';
 import {
   APPLY_LIMITS, APPLY_OPTIONS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, givenNames, LIMITS, type OperationLimits, type OperationOptions, type PruneOptions,
   rejectUnknown, splitLimits,
+  type AllowOptions, type SecretOptions, withRunOption,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
@@ -30,11 +31,11 @@ import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions,
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, type DescriptiveField, GatewayDocument, type GatewayDocumentInput, ProfileDocument, type ProfileDocumentInput, type WithPatches, type WithUndefined, Written } from './documents.js';
-export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, PruneOptions } from './operation-options.js';
+export type { AllowOptions, ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, PruneOptions, SecretOptions } from './operation-options.js';
 export { Operation, OperationStopped } from './operation.js';
 export type { DocumentCheck, DocumentKind, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type {
-  SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
+  Risk, SavedPlan, AppliedCluster, ClusterChange, ClusterPreview, DeletedCluster, DeletionPreview, Difference, Event, GatewayQuestion, InstalledGateway, Leftover, DriverStatus as Status, Plan,
   Preflight, Problem, Resource, RepairedMachines, RepairPreview, ReplacedNodes, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 export type { AppliedProfile, DeletedProfile, PackManifest, PackValueChange, ProfileChange, ProfilePack, ProfilePreview, VariableDefinition } from './lifecycle-types.js';
@@ -258,7 +259,7 @@ export class Driver {
   }
 
   /** Checks every document of a set against what the earlier documents will leave. Changes nothing. */
-  check(documents: DocumentSet, options?: OperationOptions): Promise<SetCheck>;
+  check(documents: DocumentSet, options?: OperationOptions & AllowOptions): Promise<SetCheck>;
   /**
    * Checks every prerequisite of {@link Driver.apply} and reports all findings together. Changes nothing.
    *
@@ -267,13 +268,13 @@ export class Driver {
    * is unreachable.
    */
   check(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput, options?: OperationOptions): Promise<Preflight>;
-  async check(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<Preflight | SetCheck> {
-    if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', setArgument(document), options);
+  async check(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions & AllowOptions): Promise<Preflight | SetCheck> {
+    if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', ...withRunOption('allow', setArgument(document), options));
     return this.#ask('check', 'Preflight', written(document), options);
   }
 
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
-  preview(documents: DocumentSet, options?: OperationOptions & PruneOptions & SetScheduleOptions): Promise<SetPreview>;
+  preview(documents: DocumentSet, options?: OperationOptions & AllowOptions & PruneOptions & SetScheduleOptions): Promise<SetPreview>;
   /** Returns what applying a profile document would publish, without changing anything. */
   preview(document: ProfileDocumentInput, options?: OperationOptions): Promise<ProfilePreview>;
   /**
@@ -283,15 +284,13 @@ export class Driver {
    * approval. `blockers` lists the problems that would prevent the operation.
    */
   preview(document: ClusterInput | GatewayDocumentInput, options?: OperationOptions & PruneOptions): Promise<ClusterPreview>;
-  async preview(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions & PruneOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
+  async preview(document: ClusterInput | GatewayDocumentInput | ProfileDocumentInput | DocumentSet, options?: OperationOptions & AllowOptions & PruneOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
     if (document instanceof DocumentSet) {
       const asked = setPreviewArgument(document, options);
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
     }
-    const { prune = false, ...others } = optionsOf(options);
-    if (typeof prune !== 'boolean') throw invalidInput('`prune` must be a boolean');
     const result = kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview';
-    return this.#ask(prune ? 'preview_with_prune' : 'preview', result, written(document), others);
+    return this.#ask('preview', result, ...withRunOption('prune', written(document), options));
   }
 
   /** Exports an installed gateway as a document, which refers to environment variables for its secrets. */
@@ -300,12 +299,12 @@ export class Driver {
   }
 
   /** Exports a cluster profile, such as `'base@1.2.0'`, as a document. Without a version, exports the highest. */
-  async describeProfile(profile: string | ProfileDocumentInput, options?: OperationOptions): Promise<ProfileDocument> {
-    return new ProfileDocument(await this.#ask('describe_profile', 'ProfileDocument', targetOf(profile), options));
+  async describeProfile(profile: string | ProfileDocumentInput, options?: OperationOptions & SecretOptions): Promise<ProfileDocument> {
+    return new ProfileDocument(await this.#ask('describe_profile', 'ProfileDocument', ...withRunOption('showSecrets', targetOf(profile), options)));
   }
 
   /** Exports the version of a cluster profile that a document names. */
-  describe(profile: ProfileDocumentInput, options?: OperationOptions): Promise<ProfileDocument>;
+  describe(profile: ProfileDocumentInput, options?: OperationOptions & SecretOptions): Promise<ProfileDocument>;
   /** Exports a gateway. To pass its name, use {@link Driver.describeGateway}. */
   describe(gateway: GatewayDocumentInput | Gateway, options?: OperationOptions): Promise<GatewayDocument>;
   /**
@@ -313,12 +312,12 @@ export class Driver {
    *
    * With `patches`, pack overrides have a `patch` in place of `values` wherever it gives the same result.
    */
-  describe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
-  async describe(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | GatewayDocument | ProfileDocument> {
+  describe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions & SecretOptions & { patches?: boolean }): Promise<ClusterDocument>;
+  async describe(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput, options?: OperationOptions & SecretOptions & { patches?: boolean }): Promise<ClusterDocument | GatewayDocument | ProfileDocument> {
     const { patches, ...others } = optionsOf(options);
     if (kindOf(cluster) === 'profile') return this.describeProfile(cluster as ProfileDocumentInput, others);
     if (kindOf(cluster) === 'gateway') return this.describeGateway(cluster as GatewayDocumentInput, others);
-    return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', targetOf(cluster), others));
+    return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', ...withRunOption('showSecrets', targetOf(cluster), others)));
   }
 
   /** Lists every allocated or deployed machine with what holds it, according to MAAS and this back end. */
@@ -437,7 +436,7 @@ export class Driver {
   }
 
   /** Returns the plan for deleting the existing resources of a set. Changes nothing. */
-  previewDelete(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
+  previewDelete(documents: DocumentSet, options?: OperationOptions & AllowOptions): Promise<SetPreview>;
   /**
    * Lists the resources that {@link Driver.delete} would release, without changing anything.
    *
@@ -445,8 +444,8 @@ export class Driver {
    * that would prevent the deletion.
    */
   previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput, options?: OperationOptions): Promise<DeletionPreview>;
-  async previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
-    if (cluster instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', setArgument(cluster), options);
+  async previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayDocumentInput | Gateway | ProfileDocumentInput | DocumentSet, options?: OperationOptions & AllowOptions): Promise<DeletionPreview | SetPreview> {
+    if (cluster instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', ...withRunOption('allow', setArgument(cluster), options));
     return this.#ask('preview_delete', 'DeletionPreview', targetOf(cluster), options);
   }
 
@@ -457,11 +456,11 @@ export class Driver {
    * first failure stops the operation, and the failed machine stays out of service. After an interruption or a repair,
    * repeat the call to continue with the remaining machines. Palette clusters support restarts only, not tests.
    */
-  service(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
+  service(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions & AllowOptions = {}, options?: OperationLimits & AllowOptions): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
       const [own, limits] = splitLimits(what, options);
       const { service, hooks } = clusterServiceOf(own);
-      return { given: [targetOf(cluster), service], options: limits, known: LIMITS, hooks };
+      return { given: [targetOf(cluster), service], options: limits, known: [...LIMITS, 'allow'], hooks };
     });
   }
 
@@ -493,10 +492,10 @@ export class Driver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+  async previewService(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions & AllowOptions = {}, options?: OperationOptions & AllowOptions): Promise<ServicePreview> {
     const [own, limits] = splitLimits(what, options);
     const { service, hooks } = clusterServiceOf(own);
-    return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], limits);
+    return this.#ask('preview_service', 'ServicePreview', ...withRunOption('allow', [targetOf(cluster), service, Object.keys(hooks)], limits));
   }
 
   /**

@@ -3279,6 +3279,9 @@ export interface Resource {
 /** The kind of a `Resource`. */
 export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' | 'dns_name' | 'object' | 'cluster_profile';
 
+/** A harm that an operation refuses unless you allow it. */
+export type Risk = 'data_loss' | 'no_drain' | 'replacement';
+
 /** Palette role of the user who makes a request. Only admins can force-delete a cluster. */
 export type Role = 'tenant_admin' | 'project_admin' | 'other';
 
@@ -3324,6 +3327,8 @@ export interface RolloutMemory {
  * A preview produces it, and `plan` restricts an operation to it.
  */
 export interface SavedPlan {
+  /** The risks that were allowed at planning. An operation under the plan needs no new consent to them. */
+  allow?: Risk[];
   /** The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes. */
   chosen: Record<string, number>;
   /** A fingerprint of the document or options that the plan was made for. */
@@ -3468,7 +3473,7 @@ export interface SetOutcome {
 
 /** The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON. */
 export interface SetPreview {
-  /** The clusters that must succeed before others get the same change. Empty without `fail_fast`. */
+  /** The clusters that must succeed before others get the same change. */
   canaries: string[];
   /** The plan of each document, in the order of the run. */
   documents: DocumentPreview[];

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { CallOptions } from './call.js';
 import { invalidInput } from './error.js';
-import type { SavedPlan } from './lifecycle-types.js';
+import type { Risk, SavedPlan } from './lifecycle-types.js';
 import { advice } from './native.js';
 import { ANY, optionsOf } from './plain-data.js';
 
@@ -45,6 +45,18 @@ export interface WindowOptions {
    * with `E_OUTSIDE_WINDOW`.
    */
   ignoreWindows?: boolean | undefined;
+}
+
+/** The consent to harms, for the operations that can do one and for their previews. */
+export interface AllowOptions {
+  /** The harms to accept, which the call otherwise refuses before it changes anything. A preview remembers them. */
+  allow?: readonly Risk[] | undefined;
+}
+
+/** The option of {@link Driver.describe}. */
+export interface SecretOptions {
+  /** Export credentials instead of masks. `apply` keeps the stored value for a mask. */
+  showSecrets?: boolean | undefined;
 }
 
 /** The option of {@link Driver.apply} that {@link Driver.preview} has too. */
@@ -96,7 +108,7 @@ export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 /** @internal The limits of `apply` for a cluster. */
 export const CLUSTER_LIMITS = [...APPLY_LIMITS, 'failFast', 'prune'];
 /** @internal The options of `apply` for any kind of document. A set accepts all of them. */
-export const APPLY_OPTIONS = [...APPLY_LIMITS, 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig', 'concurrency', 'failFast', 'prune'];
+export const APPLY_OPTIONS = [...APPLY_LIMITS, 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig', 'concurrency', 'failFast', 'prune', 'allow'];
 
 /** @internal Converts a `file:` URL to the path that the native module reads. */
 export function pathIfUrl(value: unknown): unknown {
@@ -107,10 +119,10 @@ export function pathIfUrl(value: unknown): unknown {
  * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
  * cannot disable the limit.
  */
-export function limitsOf(limits: ApplyLimits & PruneOptions & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
-  const { timeoutMs, ignoreWindows, failFast, prune, bootstrapKubeconfig, maxLost = null } = limits;
+export function limitsOf(limits: ApplyLimits & AllowOptions & PruneOptions & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
+  const { timeoutMs, ignoreWindows, failFast, prune, allow, bootstrapKubeconfig, maxLost = null } = limits;
   const plan = pathIfUrl(limits.plan ?? null);
-  return { timeoutMs, ignoreWindows, failFast, prune, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('maxLost' in limits && { maxLost }) };
+  return { timeoutMs, ignoreWindows, failFast, prune, allow, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */
@@ -134,8 +146,14 @@ export function givenNames(options: object): string[] {
   return Object.entries(options).filter(([, value]) => value !== undefined && value !== ANY).map(([name]) => name);
 }
 
-/** @internal Moves `signal` and `timeoutMs` from a call's own options to its limits, because both places accept them. */
+/** @internal Moves the option `name` of a query into its arguments. Returns those, and the options that remain. */
+export function withRunOption(name: 'allow' | 'prune' | 'showSecrets', given: unknown, options: OperationOptions | undefined): [object, OperationOptions] {
+  const { [name]: value, ...others } = optionsOf(options) as OperationOptions & Record<typeof name, unknown>;
+  return [{ run_options: { [name]: value }, arguments: given }, others];
+}
+
+/** @internal Moves `signal`, `timeoutMs` and `allow` from a call's own options to its limits, because both places accept them. */
 export function splitLimits<Own extends object, Limits extends OperationOptions>(own: Own, limits: Limits | undefined): [Own, Limits] {
-  const { signal, timeoutMs, ...rest } = optionsOf(own as Own & OperationOptions);
-  return [rest as Own, { signal, timeoutMs, ...optionsOf(limits) }];
+  const { signal, timeoutMs, allow, ...rest } = optionsOf(own as Own & OperationOptions & AllowOptions);
+  return [rest as Own, { signal, timeoutMs, ...(allow !== undefined && { allow }), ...optionsOf(limits) }];
 }

@@ -15,7 +15,7 @@ import type {
 import { explainGuessedMethods } from './guessed-methods.js';
 import { Client as MaasClient } from './maas.js';
 import { NativeDriver } from './native.js';
-import { APPLY_LIMITS, type ApplyLimits, type ApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions } from './operation-options.js';
+import { type AllowOptions, APPLY_LIMITS, type ApplyLimits, type ApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions, withRunOption } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { repairOf, type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
@@ -23,11 +23,11 @@ import { inWordsToo } from './words.js';
 
 export type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
-  SavedPlan, AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview, ServicedPools, ServicePreview,
+  Risk, SavedPlan, AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
 export { DocumentSet, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { PoolsDocument } from './documents.js';
-export type { WindowOptions } from './operation-options.js';
+export type { AllowOptions, WindowOptions } from './operation-options.js';
 export type { DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, UnhealthyMachine } from './lifecycle-types.js';
 /** The types of the fields in a document. */
@@ -153,28 +153,28 @@ export class PoolDriver {
   }
 
   /** Checks every document of a set against what the earlier documents will leave. Changes nothing. */
-  check(documents: DocumentSet, options?: OperationOptions): Promise<SetCheck>;
+  check(documents: DocumentSet, options?: OperationOptions & AllowOptions): Promise<SetCheck>;
   /** Checks every prerequisite of {@link PoolDriver.apply} and reports all findings together. Changes nothing. */
-  check(document: PoolsFields, options?: OperationOptions): Promise<Preflight>;
-  async check(document: PoolsFields | DocumentSet, options?: OperationOptions): Promise<Preflight | SetCheck> {
-    if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', setArgument(document), options);
-    return this.#ask('check', 'Preflight', written(document), options);
+  check(document: PoolsFields, options?: OperationOptions & AllowOptions): Promise<Preflight>;
+  async check(document: PoolsFields | DocumentSet, options?: OperationOptions & AllowOptions): Promise<Preflight | SetCheck> {
+    if (document instanceof DocumentSet) return this.#ask<SetCheck>('check', 'SetCheck', ...withRunOption('allow', setArgument(document), options));
+    return this.#ask('check', 'Preflight', ...withRunOption('allow', written(document), options));
   }
 
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
-  preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
+  preview(documents: DocumentSet, options?: OperationOptions & AllowOptions & SetScheduleOptions): Promise<SetPreview>;
   /**
    * Returns the plan for {@link PoolDriver.apply}, without changing anything.
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  preview(document: PoolsFields, options?: OperationOptions): Promise<PoolsPreview>;
-  async preview(document: PoolsFields | DocumentSet, options?: OperationOptions): Promise<PoolsPreview | SetPreview> {
+  preview(document: PoolsFields, options?: OperationOptions & AllowOptions): Promise<PoolsPreview>;
+  async preview(document: PoolsFields | DocumentSet, options?: OperationOptions & AllowOptions): Promise<PoolsPreview | SetPreview> {
     if (document instanceof DocumentSet) {
       const asked = setPreviewArgument(document, options);
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
     }
-    return this.#ask('preview', 'PoolsPreview', written(document), options);
+    return this.#ask('preview', 'PoolsPreview', ...withRunOption('allow', written(document), options));
   }
 
   /** Returns the status of all machine pools in the MAAS region, keyed by document name. */
@@ -231,11 +231,11 @@ export class PoolDriver {
    * await driver.apply(document, { plan: preview });
    * ```
    */
-  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions & Pick<ApplyOptions, 'failFast'>): Operation<AppliedPools>;
+  apply(document: PoolsFields, options?: ApplyLimits & AllowOptions & WindowOptions & Pick<ApplyOptions, 'failFast'>): Operation<AppliedPools>;
   apply(document: PoolsFields | DocumentSet, limits?: ApplyLimits | SetApplyOptions): Operation<AppliedPools> | Operation<SetOutcome> {
     if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [limits], this.#hooks);
     const options = limits as ApplyLimits | undefined;
-    return new Operation<AppliedPools>(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows', 'failFast'], hooks: this.#hooks }));
+    return new Operation<AppliedPools>(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows', 'failFast', 'allow'], hooks: this.#hooks }));
   }
 
   /**
@@ -244,13 +244,13 @@ export class PoolDriver {
    * Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS errors.
    * To stop it, abort its signal, call `stop()` or leave the loop over its events.
    */
-  reconcile(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
-    return new Operation(this.#native, 'reconcile', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
+  reconcile(pools: string | PoolsFields, options?: OperationOptions & AllowOptions): Operation<null> {
+    return new Operation(this.#native, 'reconcile', 'null', () => ({ given: textOrDocument(pools), options, known: ['signal', 'timeoutMs', 'allow'], hooks: this.#hooks }));
   }
 
   /** Releases all machines in a document's pools, after draining any Kubernetes workers. */
-  destroy(document: PoolsFields, options?: OperationLimits): Operation<ReleasedPools> {
-    return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: written(document), options, known: LIMITS, hooks: this.#hooks }));
+  destroy(document: PoolsFields, options?: OperationLimits & AllowOptions): Operation<ReleasedPools> {
+    return new Operation(this.#native, 'delete', 'ReleasedPools', () => ({ given: written(document), options, known: [...LIMITS, 'allow'], hooks: this.#hooks }));
   }
 
   /** Deletes the existing resources of a set, in reverse order. If any deletion is blocked, nothing is changed. */
@@ -259,27 +259,27 @@ export class PoolDriver {
    * Releases all machines in a document's pools.
    *
    * If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only its
-   * name, the machines are released without draining.
+   * name, releasing a worker needs `allow: ['no_drain']`.
    */
-  delete(pools: string | PoolsFields, options?: OperationLimits): Operation<ReleasedPools>;
+  delete(pools: string | PoolsFields, options?: OperationLimits & AllowOptions): Operation<ReleasedPools>;
   delete(pools: string | PoolsFields | DocumentSet, limits?: OperationLimits | SetLimits): Operation<ReleasedPools> | Operation<SetOutcome> {
     if (pools instanceof DocumentSet) return startSetOperation(this.#native, 'delete', pools, [limits], this.#hooks);
     const options = limits as OperationLimits | undefined;
-    return new Operation<ReleasedPools>(this.#native, 'delete', 'ReleasedPools', () => ({ given: textOrDocument(pools), options, known: LIMITS, hooks: this.#hooks }));
+    return new Operation<ReleasedPools>(this.#native, 'delete', 'ReleasedPools', () => ({ given: textOrDocument(pools), options, known: [...LIMITS, 'allow'], hooks: this.#hooks }));
   }
 
   /** Returns the plan for deleting the existing resources of a set. Changes nothing. */
-  previewDelete(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
+  previewDelete(documents: DocumentSet, options?: OperationOptions & AllowOptions): Promise<SetPreview>;
   /**
    * Lists the resources that {@link PoolDriver.delete} would release, without changing anything.
    *
    * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
-  previewDelete(pools: string | PoolsFields, options?: OperationOptions): Promise<DeletionPreview>;
-  async previewDelete(pools: string | PoolsFields | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
-    if (pools instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', setArgument(pools), options);
-    return this.#ask('preview_delete', 'DeletionPreview', textOrDocument(pools), options);
+  previewDelete(pools: string | PoolsFields, options?: OperationOptions & AllowOptions): Promise<DeletionPreview>;
+  async previewDelete(pools: string | PoolsFields | DocumentSet, options?: OperationOptions & AllowOptions): Promise<DeletionPreview | SetPreview> {
+    if (pools instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', ...withRunOption('allow', setArgument(pools), options));
+    return this.#ask('preview_delete', 'DeletionPreview', ...withRunOption('allow', textOrDocument(pools), options));
   }
 
   /**
@@ -288,10 +288,10 @@ export class PoolDriver {
    * Kubernetes workers are drained first. The first failure stops the operation, and the failed machine stays out of
    * service. After an interruption or a repair, repeat the call to continue with the remaining machines.
    */
-  service(document: PoolsFields, what: ServiceOptions & OperationOptions = {}, options?: OperationLimits & WindowOptions): Operation<ServicedPools> {
+  service(document: PoolsFields, what: ServiceOptions & OperationOptions & AllowOptions = {}, options?: OperationLimits & AllowOptions & WindowOptions): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
       const [own, limits] = splitLimits(what, options);
-      return { given: [written(document), serviceOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
+      return { given: [written(document), serviceOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows', 'allow'], hooks: this.#hooks };
     });
   }
 
@@ -300,9 +300,9 @@ export class PoolDriver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(document: PoolsFields, what: ServiceOptions & OperationOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+  async previewService(document: PoolsFields, what: ServiceOptions & OperationOptions & AllowOptions = {}, options?: OperationOptions & AllowOptions): Promise<ServicePreview> {
     const [own, limits] = splitLimits(what, options);
-    return this.#ask('preview_service', 'ServicePreview', [written(document), serviceOf(own), Object.keys(this.#hooks)], limits);
+    return this.#ask('preview_service', 'ServicePreview', ...withRunOption('allow', [written(document), serviceOf(own), Object.keys(this.#hooks)], limits));
   }
 
   /**
@@ -311,10 +311,10 @@ export class PoolDriver {
    * If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other changes
    * in the document are not applied.
    */
-  repair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedMachines> {
+  repair(document: PoolsFields, what: RepairOptions & OperationOptions & AllowOptions = {}, options?: OperationLimits & AllowOptions & WindowOptions): Operation<RepairedMachines> {
     return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
       const [own, limits] = splitLimits(what, options);
-      return { given: [written(document), repairOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
+      return { given: [written(document), repairOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows', 'allow'], hooks: this.#hooks };
     });
   }
 
@@ -323,10 +323,10 @@ export class PoolDriver {
    *
    * Changes nothing, and calls no hook other than `isReady`.
    */
-  async previewRepair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
+  async previewRepair(document: PoolsFields, what: RepairOptions & OperationOptions & AllowOptions = {}, options?: OperationOptions & AllowOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
       const [own, limits] = splitLimits(what, options);
-      return { given: [written(document), repairOf(own)], options: limits, known: LIMITS, hooks: this.#hooks };
+      return { given: [written(document), repairOf(own)], options: limits, known: [...LIMITS, 'allow'], hooks: this.#hooks };
     });
   }
 

@@ -47,12 +47,15 @@ export interface RepairOptions {
   machines?: string[] | undefined;
   /** Keep monitoring and repairing until the operation is stopped. */
   watch?: boolean | undefined;
+  /** Cut the power of a healthy machine in `machines` that cannot be shut down gracefully. */
+  allowPowerCut?: boolean | undefined;
 }
 
 /** @internal Checks the options for repairing the machines of pools. */
 export function repairOf(what: RepairOptions): object {
-  rejectUnknown(givenNames(optionsOf(what)), ['machines', 'watch', 'allowed'], 'repair');
-  return optionsOf(what);
+  rejectUnknown(givenNames(optionsOf(what)), ['machines', 'watch', 'allowed', 'allowPowerCut'], 'repair');
+  const { allowPowerCut, ...others } = optionsOf(what);
+  return { ...others, allow_power_cut: allowPowerCut };
 }
 
 /** Options for repairing the workers of a running cluster. */
@@ -66,10 +69,10 @@ export interface ClusterRepairOptions extends RepairOptions, Pick<ClusterService
 
 /** Splits cluster repair options into the native module's options and the hooks. */
 export function clusterRepairOf(what: ClusterRepairOptions): { repair: object; hooks: Record<string, (machine: ObservedNode) => unknown> } {
-  const { machines, watch, allowed, ...others } = optionsOf(what);
-  rejectUnknown(givenNames(others), ['machines', 'watch', 'allowed', 'beforeService', 'afterService', 'shutDown'], 'repair');
+  const { machines, watch, allowed, allowPowerCut, ...others } = optionsOf(what);
+  rejectUnknown(givenNames(others), ['machines', 'watch', 'allowed', 'allowPowerCut', 'beforeService', 'afterService', 'shutDown'], 'repair');
   const { hooks } = clusterServiceOf(others);
-  return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false }, hooks };
+  return { repair: { ...(machines && { machines }), ...(allowed && { allowed }), watch: watch ?? false, allow_power_cut: allowPowerCut }, hooks };
 }
 
 /** Options for a rolling restart or rolling hardware tests on the workers of a running cluster. */

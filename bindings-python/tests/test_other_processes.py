@@ -51,7 +51,7 @@ def test_a_program_waits_in_simulated_time(clock: str) -> None:
         machine.deploy()
         print(machine.wait_deployed().status_name)
         text = Path({str(GATEWAY)!r}).read_text()
-        for example, ours in [("https://console.spectrocloud.com", "PALETTE_URL"), ("http://10.10.0.2:5240/MAAS", "MAAS_URL")]:
+        for example, ours in [("https://palette.example.com", "PALETTE_URL"), ("http://maas.example:5240/MAAS", "MAAS_URL")]:
             text = text.replace(example, os.environ[ours])
         text = text.replace("no_proxy: [", "no_proxy: [127.0.0.1, ")
         found = Driver(client, palette.Client.from_env()).check(GatewayDocument.parse(text))

@@ -97,7 +97,7 @@ def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client
     assert [(it.name, it.next) for it in driver.preview_repair(document(repair={"restart_after_s": 600})).machines] == [(first, "restart")]
     repaired = driver.repair(document(repair={"restart_after_s": 600})).result()
     assert repaired.machines == [first], repaired
-    assert driver.preview_repair(document(), machines=[first]).machines[0].next == "restart"
+    assert driver.preview_repair(document(), machines=[first], allow_power_cut=True).machines[0].next == "restart"
     with pytest.raises(palette_maas.NotFoundError, match='machine node99 is not in "lab"'):
         driver.repair(document(), machines=["node99"]).result()
     with pytest.raises(palette_maas.InvalidInputError, match="`machines`: expected a list"):
@@ -243,3 +243,21 @@ def test_tasks_that_await_one_operation_get_the_same_outcome(bed: testbed.Testbe
     first, *others = asyncio.run(await_together())
     assert ("is up to date" if size == 2 else "E_CAPACITY") in str(first)
     assert all(other is first for other in others), others
+
+
+def test_data_is_lost_only_with_consent(client):
+    driver = PoolDriver(client)
+    driver.apply(document(size=1)).result()
+    driver.apply(document(size=1, same_machine=True, keep_disks=["sdb"])).result()
+    update = document(size=1, same_machine=True, image="ubuntu/noble")
+    assert not driver.check(update).ok and driver.check(update, allow=["data_loss"]).ok
+    with pytest.raises(palette_maas.Error, match="`data_loss` in `allow`") as refused:
+        driver.apply(update).result()
+    assert refused.value.code == "E_DATA_LOSS"
+    with pytest.raises(ValueError, match="data_loss"):
+        driver.apply(update, allow=["everything"]).result()
+
+    driver.apply(update, plan=driver.preview(update, allow=["data_loss"])).result()
+    driver.apply(document(size=1, same_machine=True, keep_disks=["sdb"], image="ubuntu/noble")).result()
+    driver.apply(document(size=1, same_machine=True), allow=["data_loss"]).result()
+    driver.delete("lab").result()

@@ -13,7 +13,7 @@ from palette_maas import Error, InvalidInputError, maas, palette, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
 from palette_maas.pools import PoolDriver, PoolsDocument
 
-TESTED_BELOW = {"plan", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig", "prune"}
+TESTED_BELOW = {"allow", "plan", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig", "prune"}
 
 
 @pytest.fixture
@@ -206,3 +206,17 @@ def test_fail_fast_ends_the_growth_of_a_pool_that_no_machine_joins(driver, wrap)
     pools = PoolDriver(maas.Client.from_env(), is_ready=lambda _: False, interval=600, timeout=12 * 3600)
     with pytest.raises(Error, match="3 successive attempts to add a node to pool"):
         pools.apply(wrap(POOLS, PoolsDocument), fail_fast=True).result()
+
+
+@pytest.mark.usefixtures("driver")
+def test_allow_lifts_only_its_own_risk(wrap):
+    def pools(**fields):
+        pool = {"name": "db", "size": 1, "image": "ubuntu/jammy", "machines": {"resource_pool": "pool-a"}}
+        pool |= {"rolling_update": "contract_first", "same_machine": True}
+        return wrap({"name": "lab", "pools": [pool | fields]}, PoolsDocument)
+
+    pool_driver = PoolDriver.from_env(**RARE_POLLS)
+    pool_driver.apply(pools(same_machine=False)).result()
+    pool_driver.apply(pools(keep_disks=["sdb"])).result()
+    for risks, expected in [([], "E_DATA_LOSS"), (["no_drain"], "E_DATA_LOSS"), (["data_loss"], "ok")]:
+        assert outcome(pool_driver, pools(image="ubuntu/noble"), allow=risks) == expected

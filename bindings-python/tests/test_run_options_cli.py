@@ -97,3 +97,19 @@ def test_options_of_machine_pools(bed, save):
     assert outcome(operand) == "E_OUTSIDE_WINDOW"
     assert outcome(operand, ignore_windows=True, timeout=60) == "TIMEOUT"
     assert outcome(operand, ignore_windows=True) == "ok"
+
+
+@pytest.mark.parametrize("is_saved", [False, True])
+def test_allow(save, is_saved):
+    def pools(**fields):
+        pool = {"name": "db", "size": 1, "image": "ubuntu/jammy", "machines": {"resource_pool": "pool-a"}}
+        pool |= {"rolling_update": "contract_first", "same_machine": True}
+        return save({"name": "lab", "pools": [pool | fields]})
+
+    assert outcome(pools(same_machine=False)) == outcome(pools(keep_disks=["sdb"])) == "ok"
+    operand = pools(image="ubuntu/noble")
+    assert outcome(operand) == outcome(operand, allow="no-drain") == "E_DATA_LOSS"
+    # The option applies to no machine pools, so a file of them rejects it.
+    assert outcome(operand, ignore_blockers=True) in {"E_DATA_LOSS", "INVALID_INPUT"}
+    assert run("plan", "-f", operand, "--allow", "data-loss", "--out", "plan.json").returncode == 0
+    assert outcome(operand, **({"plan": "plan.json"} if is_saved else {"allow": "data-loss"})) == "ok"

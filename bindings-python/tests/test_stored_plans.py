@@ -52,7 +52,7 @@ PREVIEWS = {
     "empty-overrides": lambda site: site.driver.preview(document("cluster-empty-overrides")),
     "unchecked": lambda site: as_user(site).preview_delete("edge"),
     "without-maas": lambda site: without_maas(site).preview(document("cluster-small-ntp")),
-    "service-cluster": lambda site: site.driver.preview_service("edge", **CLUSTER_SERVICE),
+    "service-cluster": lambda site: site.driver.preview_service("edge", allow=["replacement"], **CLUSTER_SERVICE),
     "replace": lambda site: site.driver.preview_replace("edge", **REPLACEMENT),
     "scale": lambda site: site.driver.preview_scale("edge", 1, "workers"),
     "gateway": lambda site: site.driver.preview(document("gateway-edited")),
@@ -107,6 +107,13 @@ def test_new_plan_has_the_stored_digests_and_checksum(name, load_plan, tmp_path)
         if "prune" in new_plan:
             assert new_plan.pop("prune") == (name == "pack-overrides")
             del stored_plan["id"], new_plan["id"]
+        if name == "service-cluster":
+            assert new_plan.pop("allow") == ["replacement"]
+            del stored_plan["id"], new_plan["id"]
+        # The key's evidence rules out the other protections.
+        if name == "unchecked":
+            assert new_plan["settings"].pop("unchecked") == "locks"
+            del stored_plan["settings"]["unchecked"], stored_plan["id"], new_plan["id"]
     assert new == stored
 
 
@@ -217,8 +224,10 @@ def test_plan_without_maas_replaces_all_nodes(load_plan):
 
 def test_service_plan_restarts_the_workers_that_it_names(load_plan):
     with load_plan("service-cluster") as (site, plan):
-        with site.record_writes() as writes:
+        with fails_with("E_REPLACEMENT"):
             site.driver.service("edge", plan=plan, **CLUSTER_SERVICE).result()
+        with site.record_writes() as writes:
+            site.driver.service("edge", plan=plan, allow=["replacement"], **CLUSTER_SERVICE).result()
         assert requested_machines(site, writes, "power_off") == ["node21", "node22"]
 
 

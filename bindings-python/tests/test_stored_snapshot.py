@@ -8,6 +8,7 @@ import pytest
 from stored_data import FIXTURES, document_path, read, run_cli
 
 SNAPSHOT = "region-snapshot"
+FREE_TEXT_FIELDS = {"comment", "description", "error_description", "status_info", "status_message"}
 RENUMBERED_FIELDS = {"current_commissioning_result_id", "current_testing_result_id"}
 
 
@@ -34,11 +35,30 @@ def without_result_ids(snapshot):
     return {**snapshot, "machines/": machines}
 
 
+def without_free_text(value):
+    if isinstance(value, list):
+        return [without_free_text(item) for item in value]
+    if isinstance(value, dict):
+        return {field: without_free_text(item) for field, item in value.items() if field not in FREE_TEXT_FIELDS}
+    return value
+
+
+@pytest.mark.parametrize(("kind", "key"), [("machines", "system_id"), ("zones", "name"), ("tags", "name")])
+def test_free_text_loads_although_a_new_snapshot_omits_it(environment, kind, key):
+    listed = json.loads(run_cli("maas", kind, "list", "-o", "json", env=environment).stdout)
+
+    def texts(objects):
+        return {(item[key], field, item[field]) for item in objects for field in FREE_TEXT_FIELDS if item.get(field)}
+
+    assert texts(listed) == texts(read(SNAPSHOT)[f"{kind}/"]) != set()
+
+
 def test_snapshot_loads_whole(environment):
     saved = run_cli("twin", "save", "-", env=environment)
 
     assert saved.returncode == 0, saved.stderr
-    assert without_result_ids(json.loads(saved.stdout)) == without_result_ids(read(SNAPSHOT))
+    new, stored = (without_free_text(without_result_ids(it)) for it in (json.loads(saved.stdout), read(SNAPSHOT)))
+    assert new == stored
 
 
 def test_pools_of_the_snapshot_keep_their_machines_their_size_and_their_pause(environment):

@@ -156,6 +156,19 @@ fn check_palette_fields(document: &ClusterDocument, findings: &mut Vec<Finding>)
         ));
     }
 
+    for (index, pool) in document.plan().workers.iter().enumerate() {
+        if pool.updates_zones_in_turn(lifecycle_core::ManagedBy::ClusterApi) && !pool.skip_update {
+            findings.push(ignored_field_warning(
+                format!("/workers/{index}/rolling_update"),
+                format!(
+                    "manifests cannot hold pool \"{}\" to `max_parallel`: Contract First takes nodes down in all its zones at once",
+                    pool.id
+                ),
+                "use `palette-maas apply`, which updates one zone after another, or `expand_first`",
+            ));
+        }
+    }
+
     if !document.update_order.is_empty() {
         findings.push(ignored_field_warning(
             "/update_order",

@@ -173,6 +173,9 @@ pub(crate) enum Command {
         /// Write the pack overrides of a Palette cluster as `patch` wherever that gives the same values
         #[arg(long)]
         patches: bool,
+        /// Print credentials instead of masks; `apply` keeps the stored value for a mask
+        #[arg(long)]
+        show_secrets: bool,
         #[command(flatten)]
         backend: BackendArgs,
     },

@@ -203,8 +203,20 @@ async fn dispatch_subcommand(
         Command::Describe {
             name,
             patches,
+            show_secrets,
             backend,
-        } => describe::run_describe_command(invocation, &name, patches, &backend).await,
+        } => {
+            describe::run_describe_command(
+                invocation,
+                &name,
+                describe::Form {
+                    patches,
+                    show_secrets,
+                },
+                &backend,
+            )
+            .await
+        }
         Command::Manifests(arguments) => manifests::run(invocation, arguments).await,
         Command::Kubeconfig {
             name,

@@ -64,6 +64,8 @@ pub(crate) struct ManagedWorkers {
     pub(crate) remediation_warning: Option<String>,
     /// Seconds after which the cluster replaces an unreachable machine, if known.
     pub(crate) remediation_timeout_s: Option<u32>,
+    /// The same time by pool, if remediation cannot be suspended. A pool that is never remediated is absent.
+    pub(crate) replacement_timeouts_s: BTreeMap<String, u32>,
     /// The warning for a user who may not read that time.
     pub(crate) unknown_remediation: Option<Problem>,
     pub(crate) can_suspend_remediation: bool,

@@ -52,7 +52,8 @@ impl DeletionPreview {
     /// Returns the effect of a deletion, with the gate's verdict. A deletion's preview shows no limits.
     pub(crate) fn of(proposal: &Proposal) -> Self {
         let verdict = proposal.review(&OperationLimits::default());
-        let warnings = proposal.skipped_checks.clone();
+        let mut warnings = proposal.skipped_checks.clone();
+        warnings.extend(proposal.accepted_harms());
         Self::new(proposal.effect.to_saved_plan(), verdict.blockers, warnings)
     }
 
@@ -172,6 +173,45 @@ pub struct DeletedCluster {
     /// Objects that remain in the Cluster API management cluster. They are harmless.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub objects: Vec<Leftover>,
+}
+
+/// The error code for a deletion that has left machines allocated. The error's details are the [`DeletedCluster`].
+pub const LEFTOVERS: &str = "E_LEFTOVERS";
+
+impl DeletedCluster {
+    /// Fails with [`LEFTOVERS`] if a machine is known to be still allocated.
+    pub(crate) fn check_released(self) -> Result<Self, Error> {
+        let is_machine = |leftover: &Leftover| leftover.resource.kind == ResourceKind::Machine;
+        let count = self.leftovers.iter().filter(|it| is_machine(it)).count();
+        if count == 0 {
+            return Ok(self);
+        }
+
+        let machines = format_count(count, "machine");
+        let message = format!(
+            "\"{}\" was deleted, but left {machines} allocated",
+            self.name
+        );
+        let error = self
+            .leftovers
+            .iter()
+            .fold(Error::refused(LEFTOVERS, message), |error, leftover| {
+                error.with_evidence("left behind", leftover.to_string())
+            });
+        Err(error
+            .with_hint("check that nothing uses these machines, and release them in MAAS")
+            .with_details(serde_json::json!(self)))
+    }
+
+    /// Returns the result of a deletion that has failed with [`LEFTOVERS`].
+    ///
+    /// # Errors
+    /// Any other error, unchanged.
+    pub fn from_error(error: Error) -> Result<Self, Error> {
+        let details = error.details().filter(|_| error.code() == LEFTOVERS);
+        let deleted = details.and_then(|details| serde_json::from_value(details.clone()).ok());
+        deleted.ok_or(error)
+    }
 }
 
 impl fmt::Display for DeletedCluster {

@@ -24,6 +24,13 @@ macro_rules! run_setters {
             self.context.limits.fails_fast = fail_fast;
             self
         }
+
+        /// Allows plans and operations the harms that they otherwise refuse. A saved plan remembers them. Default: none.
+        #[must_use]
+        pub fn allow(mut self, risks: impl IntoIterator<Item = crate::Risk>) -> Self {
+            self.context.limits.allowed = risks.into_iter().collect();
+            self
+        }
     };
 }
 pub(crate) use run_setters;

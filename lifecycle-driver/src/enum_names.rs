@@ -7,7 +7,7 @@ use lifecycle_core::{ValueError, from_str, from_str_and_display};
 
 use crate::any::DocumentKind;
 use crate::{
-    CheckName, CheckOutcome, HolderKind, ProfileAction, Purpose, ResourceKind, Unfinished,
+    CheckName, CheckOutcome, HolderKind, ProfileAction, Purpose, ResourceKind, Risk, Unfinished,
     WorkKind, WorkState,
 };
 
@@ -23,6 +23,7 @@ from_str_and_display! {
     CheckOutcome { Passed = "passed", Warned = "warned", Failed = "failed", Skipped = "skipped" }
     ProfileAction { Add = "add", Update = "update", Remove = "remove" }
     Purpose { Apply = "apply", Delete = "delete", Service = "service" }
+    Risk { DataLoss = "data_loss", NoDrain = "no_drain", Replacement = "replacement" }
     Unfinished { Creation = "creation", Change = "change", Recovery = "recovery" }
     WorkKind { ReplaceNode = "replace_node", ReleaseMachine = "release_machine", RunHook = "run_hook", InstallPack = "install_pack" }
     WorkState { Open = "open", Unknown = "unknown" }

@@ -49,6 +49,16 @@ impl Manifests {
         options: &Options,
     ) -> Result<Self, Error> {
         let document = with_addons(document, file)?;
+        let masks = crate::gate::masks::find_masks(&document.addons).into_iter();
+        let masks = masks.map(|mask| {
+            let path = format!("/addons{}", mask.path);
+            mask.with_path(path).with_position(positions)
+        });
+        let masks: Vec<Problem> = masks.collect();
+        if !masks.is_empty() {
+            return Err(crate::problem::problems_to_input_error(&masks));
+        }
+
         let generated = cluster_api::manifests(&document, options);
         let generated =
             generated.map_err(|refused| findings_to_input_error(file, refused, positions))?;

@@ -65,15 +65,15 @@ pub fn replace(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     }
 }
 
-/// Atomically creates a new file with the default permissions.
+/// Atomically creates a new file.
 ///
 /// # Errors
 /// [`ErrorKind::AlreadyExists`] if the file exists, which leaves it unchanged, and other file system errors.
-pub fn create(file: &Path, bytes: &[u8]) -> io::Result<()> {
+pub fn create(file: &Path, bytes: &[u8], readers: Readers) -> io::Result<()> {
     if fs::symlink_metadata(file).is_ok() {
         return Err(ErrorKind::AlreadyExists.into());
     }
-    let new = write_sibling_temp_file(file, bytes, Readers::Usual, None)?;
+    let new = write_sibling_temp_file(file, bytes, readers, None)?;
     new.persist_noclobber(file).map_err(|error| error.error)?;
     Ok(())
 }
@@ -272,7 +272,7 @@ mod tests {
         );
         assert_eq!(fs::read_link(&link).unwrap(), Path::new("real"));
         assert_eq!(
-            create(&link, b"").unwrap_err().kind(),
+            create(&link, b"", Readers::Usual).unwrap_err().kind(),
             ErrorKind::AlreadyExists
         );
 

@@ -28,3 +28,32 @@ fn tracked_files_do_not_link_to_unowned_addresses() {
     let found: Vec<&str> = listed.split_terminator('\0').filter(names_one).collect();
     assert!(found.is_empty(), "{found:?} name one of {addresses:?}");
 }
+
+/// A new user runs an example before editing it, and its API key goes to that host.
+#[test]
+fn example_documents_name_only_reserved_hosts() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let mut git = Command::new("git");
+    let listed = git
+        .args(["ls-files", "examples/*.yaml"])
+        .current_dir(&root)
+        .output();
+    let listed = String::from_utf8(listed.unwrap().stdout).unwrap();
+    assert!(
+        listed.contains("gateway.yaml"),
+        "this test needs a Git clone"
+    );
+
+    for file in listed.lines() {
+        let text = fs::read_to_string(root.join(file)).unwrap();
+        for address in text.split("://").skip(1) {
+            let is_end = |letter: char| !letter.is_alphanumeric() && !".-".contains(letter);
+            let host = address.split(is_end).next().unwrap();
+            let reserved = [".example", "example.com", ".test", "localhost", "127.0.0.1"];
+            assert!(
+                reserved.iter().any(|it| host.ends_with(it)),
+                "{file} names {host}"
+            );
+        }
+    }
+}

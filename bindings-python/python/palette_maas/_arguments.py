@@ -10,7 +10,15 @@ from typing import Any
 
 from . import errors
 from ._native import ANY
-from .lifecycle_types import ClusterPreview, DeletionPreview, PoolsPreview, ProfilePreview, SavedPlan, ServicePreview
+from .lifecycle_types import (
+    ClusterPreview,
+    DeletionPreview,
+    PoolsPreview,
+    ProfilePreview,
+    Risk,
+    SavedPlan,
+    ServicePreview,
+)
 
 _Preview = ClusterPreview | PoolsPreview | ProfilePreview | DeletionPreview | ServicePreview
 
@@ -45,6 +53,7 @@ def _limits(
     plan: object = ANY,
     max_lost: int | str = ANY,
     ignore_windows: bool = False,
+    allow: Sequence[Risk] = (),
 ) -> dict[str, Any]:
     """Builds the timeout and approval limits of one operation, in the format of the native module."""
     timeout_ms = None if timeout is None else _milliseconds("timeout", timeout)
@@ -53,7 +62,13 @@ def _limits(
         "plan": plan,
         "max_lost": max_lost,
         "ignore_windows": ignore_windows,
+        "allow": _name_list("allow", allow),
     }
+
+
+def _with_options(arguments: object, allow: Sequence[Risk] = (), **options: bool) -> object:
+    """Adds the options of a run to the arguments of a query."""
+    return {"run_options": {"allow": _name_list("allow", allow), **options}, "arguments": arguments}
 
 
 class _All(tuple[str, ...]):
@@ -92,8 +107,11 @@ def _service(
     }
 
 
-def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: bool) -> dict[str, Any]:
-    return {"machines": _name_list("machines", machines), "allowed": allowed, "watch": watch}
+def _repair(
+    machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: bool, allow_power_cut: bool
+) -> dict[str, Any]:
+    names = _name_list("machines", machines)
+    return {"machines": names, "allowed": allowed, "watch": watch, "allow_power_cut": allow_power_cut}
 
 
 def _replace(nodes: Sequence[str], pool: str | None, keep_out: str | None) -> dict[str, Any]:

@@ -27,7 +27,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
 from ._arguments import _ALL, Agreed as Agreed
-from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _replace, _service, _watch_options
+from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _replace, _service, _watch_options, _with_options
 from ._calls import checked, decisive
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
@@ -91,6 +91,7 @@ from .lifecycle_types import (
     ReplacedNodes,
     Resource,
     RoleBindingDocument,
+    Risk,
     SavedPlan,
     Scan,
     ScanPolicy,
@@ -164,6 +165,7 @@ __all__ = [
     "ReplacedNodes",
     "Resource",
     "RoleBindingDocument",
+    "Risk",
     "SavedPlan",
     "Scan",
     "ScanPolicy",
@@ -350,6 +352,7 @@ class _Driver(Patchable):
         ignore_windows: bool = False,
         plan: SetPlan = ANY,
         max_lost: int | str = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
@@ -407,6 +410,7 @@ class _Driver(Patchable):
         ignore_windows: bool = False,
         plan: Agreed | SetPlan = ANY,
         max_lost: int | str = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
@@ -444,6 +448,7 @@ class _Driver(Patchable):
             max_lost: Maximum number of in-use machines to release or redeploy, such as 2 or `"20%"`. If the plan
                 exceeds it, the call raises `RefusedError` with the code `TOO_MANY_LOST` before it changes anything.
                 Overrides `max_lost` in the document.
+            allow: The harms to accept for the machine pools in a set, as in `PoolDriver.apply()`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
             manifest: Path for the manifest that registers a new gateway. The file contains secrets. On the
@@ -454,8 +459,7 @@ class _Driver(Patchable):
             concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents.
             fail_fast: Fail after three successive failed attempts to add a node.
-                For a set, also start no document after a failure. The first cluster that moves to a profile version
-                must then succeed before the others with that move start.
+                For a set, also start no document after a failure.
         """
         options = {
             "approve_repave": approve_repave,
@@ -468,7 +472,7 @@ class _Driver(Patchable):
             asked = _set_argument(
                 document, plan=plan, max_lost=max_lost, prune=prune, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
             )
-            return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
+            return self._begin("apply", asked, SetOutcome, _limits(timeout, allow=allow) | bootstrap)
 
         arguments = [_written(document), options, path]
         result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
@@ -486,7 +490,7 @@ class _Driver(Patchable):
 
     @overload
     def delete(
-        self, cluster: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
+        self, cluster: DocumentSet, *, plan: SetPlan = ANY, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
     ) -> Operation[SetOutcome]: ...
 
     @overload
@@ -503,13 +507,15 @@ class _Driver(Patchable):
         cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
     ) -> Operation[Any]:
         """Deletes a cluster and the cloud account that was created for it.
 
-        Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
+        Waits until MAAS has released every machine, then checks for leftover resources. A machine that stays allocated
+        raises `RefusedError` with the code `E_LEFTOVERS`; `details["leftovers"]` lists it. Fails if the cluster is still
         provisioning; use `abort()` in that case.
 
         A `DocumentSet` is deleted in reverse order, without the resources that do not exist. If any deletion is
@@ -519,13 +525,14 @@ class _Driver(Patchable):
             cluster: The cluster's name or document. A profile document deletes that version of the profile instead.
             plan: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
                 the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
+            allow: The harms to accept for the machine pools in a set, as in `PoolDriver.apply()`.
             timeout: See `apply()`.
             concurrency: See `apply()`.
             fail_fast: See `apply()`.
         """
         if isinstance(cluster, DocumentSet):
             asked = _set_argument(cluster, plan=plan, concurrency=concurrency, fail_fast=fail_fast)
-            return self._begin("delete", asked, SetOutcome, _limits(timeout))
+            return self._begin("delete", asked, SetOutcome, _limits(timeout, allow=allow))
 
         result: type[Any] = DeletedProfile if _kind(cluster) == "profile" else DeletedCluster
         return self._begin("delete", _target(cluster), result, _limits(timeout, plan))
@@ -547,6 +554,7 @@ class _Driver(Patchable):
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
         plan: Agreed = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
         """Runs a rolling restart, or rolling MAAS hardware tests, on the workers of a running cluster.
@@ -575,12 +583,13 @@ class _Driver(Patchable):
                 `ssh … poweroff`.
             plan: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
                 it lists are powered off.
+            allow: `"replacement"` accepts that Palette's health check may replace a worker during its restart.
             timeout: See `apply()`.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("service", [_target(cluster), options], ServicedPools, _limits(timeout, plan), hooks)
+        return self._begin("service", [_target(cluster), options], ServicedPools, _limits(timeout, plan, allow=allow), hooks)
 
     @checked
     def repair(
@@ -593,6 +602,7 @@ class _Driver(Patchable):
         before_service: Hook | None = None,
         after_service: Hook | None = None,
         shut_down: Hook | None = None,
+        allow_power_cut: bool = False,
         timeout: float | timedelta | None = None,
     ) -> Operation[RepairedMachines]:
         """Repairs unreachable workers of a running cluster, and handles repair requests made with node labels.
@@ -607,11 +617,12 @@ class _Driver(Patchable):
                 in service.
             after_service: Called with each machine after it is back in service.
             shut_down: Called to shut down a drained machine that MAAS cannot shut down gracefully.
+            allow_power_cut: Cut the power of a healthy machine in `machines` that cannot be shut down gracefully.
             timeout: See `apply()`.
         """
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("repair", [_target(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
+        return self._begin("repair", [_target(cluster), _repair(machines, allowed, watch, allow_power_cut)], RepairedMachines, _limits(timeout), hooks)
 
     @checked
     def scale(
@@ -762,12 +773,12 @@ class Driver(_Driver):
     __slots__ = ()
 
     @overload
-    def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
+    def check(self, document: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
     def check(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    def check(self, document: Document | Gateway | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
+    def check(self, document: Document | Gateway | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
@@ -775,11 +786,11 @@ class Driver(_Driver):
         management cluster are skipped if it is unreachable.
         """
         if isinstance(document, DocumentSet):
-            return given(SetCheck, self._native.ask("check", _set_argument(document), timeout))
+            return given(SetCheck, self._native.ask("check", _with_options(_set_argument(document), allow), timeout))
         return given(Preflight, self._native.ask("check", _written(document), timeout))
 
     @overload
-    def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
@@ -788,7 +799,7 @@ class Driver(_Driver):
     def preview(self, document: Document | Gateway, *, prune: bool = False, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     def preview(
-        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -799,24 +810,24 @@ class Driver(_Driver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, prune=prune, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, self._native.ask("preview", asked, timeout))
-        preview = self._native.ask("preview_with_prune" if prune else "preview", _written(document), timeout)
+            return given(SetPreview, self._native.ask("preview", _with_options(asked, allow), timeout))
+        preview = self._native.ask("preview", _with_options(_written(document), prune=prune), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
-    def preview_delete(self, cluster: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
+    def preview_delete(self, cluster: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
+    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(cluster, DocumentSet):
-            return given(SetPreview, self._native.ask("preview_delete", _set_argument(cluster), timeout))
+            return given(SetPreview, self._native.ask("preview_delete", _with_options(_set_argument(cluster), allow), timeout))
         return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster), timeout))
 
     def preview_service(
@@ -832,6 +843,7 @@ class Driver(_Driver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
@@ -839,14 +851,14 @@ class Driver(_Driver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []], timeout))
+        return given(ServicePreview, self._native.ask("preview_service", _with_options([_target(cluster), options, ["shut_down"] if shut_down else []], allow), timeout))
 
     def preview_repair(
-        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, timeout: float | timedelta | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, allow_power_cut: bool = False, timeout: float | timedelta | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks).result()
+        return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False, allow_power_cut)], RepairPreview, _limits(timeout), hooks).result()
 
     def preview_scale(
         self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
@@ -887,31 +899,32 @@ class Driver(_Driver):
         """Exports an installed gateway as a document, which refers to environment variables for its secrets."""
         return cast(GatewayDocument, GatewayDocument._shaped(self._native.ask("describe_gateway", _target(gateway), timeout)))
 
-    def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
+    def describe_profile(self, profile: str | ProfileDocument, *, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
-        return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _target(profile), timeout)))
+        return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _with_options(_target(profile), show_secrets=show_secrets), timeout)))
 
     @overload
-    def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
+    def describe(self, cluster: ProfileDocument, *, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
     def describe(self, cluster: GatewayDocument | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument: ...
 
     @overload
-    def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
+    def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
+    def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
-        a `patch` in place of `values` wherever it gives the same result.
+        a `patch` in place of `values` wherever it gives the same result. Credentials are masked, unless you pass
+        `show_secrets`; `apply()` keeps the stored value for a mask.
         """
         if _kind(cluster) == "profile":
-            return self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
+            return self.describe_profile(cast(ProfileDocument, cluster), show_secrets=show_secrets, timeout=timeout)
         if _kind(cluster) == "gateway":
             return self.describe_gateway(cast(GatewayDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _target(cluster), timeout)))
+        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _with_options(_target(cluster), show_secrets=show_secrets), timeout)))
 
     def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
@@ -993,12 +1006,12 @@ class AsyncDriver(_Driver):
     _awaited = True
 
     @overload
-    async def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
+    async def check(self, document: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
     async def check(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    async def check(self, document: Document | Gateway | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
+    async def check(self, document: Document | Gateway | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
@@ -1006,11 +1019,11 @@ class AsyncDriver(_Driver):
         management cluster are skipped if it is unreachable.
         """
         if isinstance(document, DocumentSet):
-            return given(SetCheck, await self._native.ask("check", _set_argument(document), timeout))
+            return given(SetCheck, await self._native.ask("check", _with_options(_set_argument(document), allow), timeout))
         return given(Preflight, await self._native.ask("check", _written(document), timeout))
 
     @overload
-    async def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     async def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
@@ -1019,7 +1032,7 @@ class AsyncDriver(_Driver):
     async def preview(self, document: Document | Gateway, *, prune: bool = False, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     async def preview(
-        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Document | Gateway | DocumentSet, *, prune: bool = False, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -1030,24 +1043,24 @@ class AsyncDriver(_Driver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, prune=prune, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, await self._native.ask("preview", asked, timeout))
-        preview = await self._native.ask("preview_with_prune" if prune else "preview", _written(document), timeout)
+            return given(SetPreview, await self._native.ask("preview", _with_options(asked, allow), timeout))
+        preview = await self._native.ask("preview", _with_options(_written(document), prune=prune), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
-    async def preview_delete(self, cluster: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
+    async def preview_delete(self, cluster: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
     async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
+    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(cluster, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(cluster), timeout))
+            return given(SetPreview, await self._native.ask("preview_delete", _with_options(_set_argument(cluster), allow), timeout))
         return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster), timeout))
 
     async def preview_service(
@@ -1063,6 +1076,7 @@ class AsyncDriver(_Driver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
@@ -1070,14 +1084,14 @@ class AsyncDriver(_Driver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, await self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []], timeout))
+        return given(ServicePreview, await self._native.ask("preview_service", _with_options([_target(cluster), options, ["shut_down"] if shut_down else []], allow), timeout))
 
     async def preview_repair(
-        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, timeout: float | timedelta | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, allow_power_cut: bool = False, timeout: float | timedelta | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks)
+        return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False, allow_power_cut)], RepairPreview, _limits(timeout), hooks)
 
     async def preview_scale(
         self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None
@@ -1118,31 +1132,32 @@ class AsyncDriver(_Driver):
         """Exports an installed gateway as a document, which refers to environment variables for its secrets."""
         return cast(GatewayDocument, GatewayDocument._shaped(await self._native.ask("describe_gateway", _target(gateway), timeout)))
 
-    async def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
+    async def describe_profile(self, profile: str | ProfileDocument, *, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
-        return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _target(profile), timeout)))
+        return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _with_options(_target(profile), show_secrets=show_secrets), timeout)))
 
     @overload
-    async def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
+    async def describe(self, cluster: ProfileDocument, *, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
     async def describe(self, cluster: GatewayDocument | palette.Gateway, *, timeout: float | timedelta | None = None) -> GatewayDocument: ...
 
     @overload
-    async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
+    async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    async def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
+    async def describe(self, cluster: str | ClusterDocument | GatewayDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary | palette.Gateway, *, patches: bool = False, show_secrets: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | GatewayDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
-        a `patch` in place of `values` wherever it gives the same result.
+        a `patch` in place of `values` wherever it gives the same result. Credentials are masked, unless you pass
+        `show_secrets`; `apply()` keeps the stored value for a mask.
         """
         if _kind(cluster) == "profile":
-            return await self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
+            return await self.describe_profile(cast(ProfileDocument, cluster), show_secrets=show_secrets, timeout=timeout)
         if _kind(cluster) == "gateway":
             return await self.describe_gateway(cast(GatewayDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _target(cluster), timeout)))
+        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _with_options(_target(cluster), show_secrets=show_secrets), timeout)))
 
     async def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""

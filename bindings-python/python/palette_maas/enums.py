@@ -481,6 +481,7 @@ class ErrorCode(StrEnum):
     E_CP_SIZE_TOO_LARGE: Final = "E_CP_SIZE_TOO_LARGE"
     E_CP_SIZE_ZERO: Final = "E_CP_SIZE_ZERO"
     E_CP_STRATEGY: Final = "E_CP_STRATEGY"
+    E_DATA_LOSS: Final = "E_DATA_LOSS"
     E_DELETED: Final = "E_DELETED"
     E_DELETE_NOT_PROVISIONED: Final = "E_DELETE_NOT_PROVISIONED"
     E_DOWNGRADE: Final = "E_DOWNGRADE"
@@ -490,11 +491,13 @@ class ErrorCode(StrEnum):
     E_FORCE_NOT_DELETING: Final = "E_FORCE_NOT_DELETING"
     E_FORCE_TOO_EARLY: Final = "E_FORCE_TOO_EARLY"
     E_FROZEN: Final = "E_FROZEN"
+    E_HIDDEN_MACHINE: Final = "E_HIDDEN_MACHINE"
     E_HOOK_FAILED: Final = "E_HOOK_FAILED"
     E_INVALID: Final = "E_INVALID"
     E_IN_MAINTENANCE: Final = "E_IN_MAINTENANCE"
     E_IP_SHORT: Final = "E_IP_SHORT"
     E_LABEL_SYNTAX: Final = "E_LABEL_SYNTAX"
+    E_LEFTOVERS: Final = "E_LEFTOVERS"
     E_LIMIT: Final = "E_LIMIT"
     E_MAX_STEPS: Final = "E_MAX_STEPS"
     E_NAME_TAKEN: Final = "E_NAME_TAKEN"
@@ -503,6 +506,7 @@ class ErrorCode(StrEnum):
     E_NOT_MENTIONED: Final = "E_NOT_MENTIONED"
     E_NOT_RELEASABLE: Final = "E_NOT_RELEASABLE"
     E_NOT_SERVICED: Final = "E_NOT_SERVICED"
+    E_NO_DRAIN: Final = "E_NO_DRAIN"
     E_NO_PROXY: Final = "E_NO_PROXY"
     E_NO_SPARE_SINGLE_NODE: Final = "E_NO_SPARE_SINGLE_NODE"
     E_OTHER_CLUSTER: Final = "E_OTHER_CLUSTER"
@@ -520,6 +524,7 @@ class ErrorCode(StrEnum):
     E_POOL_LAST_CP: Final = "E_POOL_LAST_CP"
     E_QUORUM_LOST: Final = "E_QUORUM_LOST"
     E_REPAVE_NOT_APPROVED: Final = "E_REPAVE_NOT_APPROVED"
+    E_REPLACEMENT: Final = "E_REPLACEMENT"
     E_REQUIRED: Final = "E_REQUIRED"
     E_RESERVED_MACHINE: Final = "E_RESERVED_MACHINE"
     E_STALE_INPUT: Final = "E_STALE_INPUT"
@@ -592,6 +597,7 @@ class ErrorCode(StrEnum):
     W_NODE_NOT_READY: Final = "W_NODE_NOT_READY"
     W_NODE_UNUSABLE: Final = "W_NODE_UNUSABLE"
     W_NOTHING_SELECTED: Final = "W_NOTHING_SELECTED"
+    W_NOT_DRAINED: Final = "W_NOT_DRAINED"
     W_NOT_MANAGED: Final = "W_NOT_MANAGED"
     W_NOT_REPORTED: Final = "W_NOT_REPORTED"
     W_NOT_VERIFIED: Final = "W_NOT_VERIFIED"
@@ -1108,6 +1114,14 @@ class ResultType(StrEnum):
     TESTING: Final = "Testing"
     RELEASE: Final = "Release"
     DEPLOYMENT: Final = "Deployment"
+
+
+class Risk(StrEnum):
+    """The values of `lifecycle_types.Risk`."""
+
+    DATA_LOSS: Final = "data_loss"
+    NO_DRAIN: Final = "no_drain"
+    REPLACEMENT: Final = "replacement"
 
 
 class Role(StrEnum):

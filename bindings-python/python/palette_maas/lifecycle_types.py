@@ -3759,6 +3759,8 @@ class SavedPlan(Data):
     A preview produces it, and `plan` restricts an operation to it.
     """
 
+    allow: list[Risk] = default([])
+    """The risks that were allowed at planning. An operation under the plan needs no new consent to them."""
     chosen: dict[str, int]
     """The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes."""
     document: str
@@ -3909,7 +3911,7 @@ class SetPreview(Data):
     """The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON."""
 
     canaries: list[str]
-    """The clusters that must succeed before others get the same change. Empty without `fail_fast`."""
+    """The clusters that must succeed before others get the same change."""
     documents: list[DocumentPreview]
     """The plan of each document, in the order of the run."""
     duration_p50_s: int
@@ -4383,6 +4385,8 @@ new desired state.
 """
 ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object', 'cluster_profile']
 """The kind of a `Resource`."""
+Risk = Literal['data_loss', 'no_drain', 'replacement']
+"""A harm that an operation refuses unless you allow it."""
 Role = Literal['tenant_admin', 'project_admin', 'other']
 """Palette role of the user who makes a request. Only admins can force-delete a cluster."""
 Rollout = Union["Literal['idle', 'awaiting_approval', 'progressing', 'complete', 'complete_except_locked', 'paused']", "RolloutWaiting", "RolloutFrozen"]

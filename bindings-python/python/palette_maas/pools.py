@@ -21,7 +21,7 @@ from datetime import timedelta
 from typing import Any, Callable, Union, cast, overload
 
 from . import _native, errors, maas
-from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _name_list, _repair, _service
+from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _name_list, _repair, _service, _with_options
 from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
@@ -62,6 +62,7 @@ from .lifecycle_types import (
     Repair,
     RepairPreview,
     RepairedMachines,
+    Risk,
     SavedPlan,
     SecretSourceEnv,
     SecretSourceFile,
@@ -105,6 +106,7 @@ __all__ = [
     "Repair",
     "RepairPreview",
     "RepairedMachines",
+    "Risk",
     "SavedPlan",
     "SecretSourceEnv",
     "SecretSourceFile",
@@ -222,6 +224,7 @@ class _PoolDriver(Patchable):
         plan: SetPlan = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
@@ -235,6 +238,7 @@ class _PoolDriver(Patchable):
         plan: Agreed = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         fail_fast: bool = False,
     ) -> Operation[AppliedPools]: ...
@@ -247,6 +251,7 @@ class _PoolDriver(Patchable):
         plan: Agreed | SetPlan = ANY,
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
@@ -275,6 +280,8 @@ class _PoolDriver(Patchable):
                 Overrides `max_lost` in the document.
             ignore_windows: Take machines out of service even outside the document's `maintenance_windows`. Otherwise
                 the call does what it may, and then raises `RefusedError` with the code `E_OUTSIDE_WINDOW`.
+            allow: The harms to accept, which the call otherwise refuses before it changes anything: `"data_loss"`,
+                `"no_drain"` or `"replacement"`. A preview that was made with `allow` remembers it.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
             concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
@@ -286,16 +293,16 @@ class _PoolDriver(Patchable):
             asked = _set_argument(
                 document, plan=plan, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast
             )
-            return self._begin("apply", asked, SetOutcome, _limits(timeout))
-        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, max_lost, ignore_windows) | {"fail_fast": bool(fail_fast)})
+            return self._begin("apply", asked, SetOutcome, _limits(timeout, allow=allow))
+        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, max_lost, ignore_windows, allow=allow) | {"fail_fast": bool(fail_fast)})
 
     @overload
     def delete(
-        self, pools: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
+        self, pools: DocumentSet, *, plan: SetPlan = ANY, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
     ) -> Operation[SetOutcome]: ...
 
     @overload
-    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
+    def delete(self, pools: str | Pools, *, plan: Agreed = ANY, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
 
     @checked
     def delete(
@@ -303,6 +310,7 @@ class _PoolDriver(Patchable):
         pools: str | Pools | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
         concurrency: int = 1,
         fail_fast: bool = False,
@@ -310,7 +318,7 @@ class _PoolDriver(Patchable):
         """Releases all machines in a document's pools.
 
         If you pass the document, Kubernetes workers are drained and removed from their cluster first. If you pass only
-        its name, the machines are released without draining.
+        its name, releasing a worker needs `allow=["no_drain"]`.
 
         A `DocumentSet` is deleted in reverse order, without the resources that do not exist. If any deletion is
         blocked, nothing is changed.
@@ -319,36 +327,38 @@ class _PoolDriver(Patchable):
             pools: The document, or its name.
             plan: The result of `preview_delete()`, or its `agreement`. If the call would release any other machine,
                 it raises `RefusedError` with the code `PLAN_CHANGED` instead.
+            allow: See `apply()`.
             timeout: See `apply()`.
             concurrency: See `apply()`.
             fail_fast: See `apply()`.
         """
         if isinstance(pools, DocumentSet):
             documents = _set_argument(pools, plan=plan, concurrency=concurrency, fail_fast=fail_fast)
-            return self._begin("delete", documents, SetOutcome, _limits(timeout))
+            return self._begin("delete", documents, SetOutcome, _limits(timeout, allow=allow))
 
         asked = _target(pools)
-        return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan))
+        return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, allow=allow))
 
     @checked
-    def destroy(self, document: Pools, *, plan: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
+    def destroy(self, document: Pools, *, plan: Agreed = ANY, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Operation[ReleasedPools]:
         """Releases all machines in a document's pools, after draining any Kubernetes workers.
 
         Args:
             document: The document that describes the machine pools.
             plan: The result of `preview_delete()`, or its `agreement`.
+            allow: See `apply()`.
             timeout: See `apply()`.
         """
-        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan))
+        return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan, allow=allow))
 
-    def reconcile(self, pools: str | os.PathLike[str] | Pools, *, timeout: float | timedelta | None = None) -> Operation[None]:
+    def reconcile(self, pools: str | os.PathLike[str] | Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Operation[None]:
         """Reconciles the machine pools continuously, replacing machines that fail.
 
         Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS
         errors. To stop it, press Ctrl-C, call `stop()` or leave the loop over its events.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else os.fspath(pools)
-        return self._begin("reconcile", asked, type(None), _limits(timeout))
+        return self._begin("reconcile", asked, type(None), _limits(timeout, allow=allow))
 
     @checked
     def service(
@@ -365,6 +375,7 @@ class _PoolDriver(Patchable):
         allow_power_cut: bool = False,
         ignore_windows: bool = False,
         plan: Agreed = ANY,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> Operation[ServicedPools]:
         """Runs a rolling restart, or rolling MAAS hardware tests, on the machines in a document's pools.
@@ -387,10 +398,11 @@ class _PoolDriver(Patchable):
             ignore_windows: See `apply()`.
             plan: The result of `preview_service()` for the same arguments, or its `agreement`. Only the machines that
                 it lists are powered off.
+            allow: See `apply()`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, ignore_windows=ignore_windows))
+        return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, ignore_windows=ignore_windows, allow=allow))
 
     @checked
     def repair(
@@ -400,6 +412,8 @@ class _PoolDriver(Patchable):
         machines: Sequence[str] = (),
         watch: bool = False,
         ignore_windows: bool = False,
+        allow_power_cut: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> Operation[RepairedMachines]:
         """Repairs unreachable machines, following the `repair` policy of each machine pool.
@@ -413,9 +427,11 @@ class _PoolDriver(Patchable):
                 The policy covers the other machines, also if the list is empty.
             watch: Keep monitoring and repairing until the operation is stopped.
             ignore_windows: Obey restart labels even outside the document's `maintenance_windows`.
+            allow_power_cut: Cut the power of a healthy machine in `machines` that cannot be shut down gracefully.
+            allow: See `apply()`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
-        return self._begin("repair", [_written(document), _repair(machines, None, watch)], RepairedMachines, _limits(timeout, ignore_windows=ignore_windows))
+        return self._begin("repair", [_written(document), _repair(machines, None, watch, allow_power_cut)], RepairedMachines, _limits(timeout, ignore_windows=ignore_windows, allow=allow))
 
     def _begin(self, name: str, asked: object, kind: type[T], limits: dict[str, Any]) -> Operation[T]:
         return Operation(self._native.start(name, asked, list(self._hooks), limits), kind, name, Hooks(self._hooks), self._awaited)
@@ -450,25 +466,25 @@ class PoolDriver(_PoolDriver):
     __slots__ = ()
 
     @overload
-    def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
+    def check(self, document: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    def check(self, document: Pools, *, timeout: float | timedelta | None = None) -> Preflight: ...
+    def check(self, document: Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight: ...
 
-    def check(self, document: Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
+    def check(self, document: Pools | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         if isinstance(document, DocumentSet):
-            return given(SetCheck, self._native.ask("check", _set_argument(document), timeout))
-        return given(Preflight, self._native.ask("check", _written(document), timeout))
+            return given(SetCheck, self._native.ask("check", _with_options(_set_argument(document), allow), timeout))
+        return given(Preflight, self._native.ask("check", _with_options(_written(document), allow), timeout))
 
     @overload
-    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview(self, document: Pools, *, timeout: float | timedelta | None = None) -> PoolsPreview: ...
+    def preview(self, document: Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> PoolsPreview: ...
 
     def preview(
-        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None
     ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -478,31 +494,31 @@ class PoolDriver(_PoolDriver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, self._native.ask("preview", asked, timeout))
-        return given(PoolsPreview, self._native.ask("preview", _written(document), timeout))
+            return given(SetPreview, self._native.ask("preview", _with_options(asked, allow), timeout))
+        return given(PoolsPreview, self._native.ask("preview", _with_options(_written(document), allow), timeout))
 
     @overload
-    def preview_delete(self, pools: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
+    def preview_delete(self, pools: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview_delete(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
+    def preview_delete(self, pools: str | Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    def preview_delete(self, pools: str | Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
+    def preview_delete(self, pools: str | Pools | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(pools, DocumentSet):
-            return given(SetPreview, self._native.ask("preview_delete", _set_argument(pools), timeout))
-        return given(DeletionPreview, self._native.ask("preview_delete", _target(pools), timeout))
+            return given(SetPreview, self._native.ask("preview_delete", _with_options(_set_argument(pools), allow), timeout))
+        return given(DeletionPreview, self._native.ask("preview_delete", _with_options(_target(pools), allow), timeout))
 
-    def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), timeout: float | timedelta | None = None) -> RepairPreview:
+    def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), allow_power_cut: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
 
         Changes nothing, and calls no hook other than `is_ready`.
         """
-        return self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, _limits(timeout)).result()
+        return self._begin("preview_repair", [_written(document), _repair(machines, None, False, allow_power_cut)], RepairPreview, _limits(timeout, allow=allow)).result()
 
     def preview_service(
         self,
@@ -516,6 +532,7 @@ class PoolDriver(_PoolDriver):
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything.
@@ -523,7 +540,7 @@ class PoolDriver(_PoolDriver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)], timeout))
+        return given(ServicePreview, self._native.ask("preview_service", _with_options([_written(document), options, list(self._hooks)], allow), timeout))
 
     def list(self, *, timeout: float | timedelta | None = None) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""
@@ -668,25 +685,25 @@ class AsyncPoolDriver(_PoolDriver):
     _awaited = True
 
     @overload
-    async def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
+    async def check(self, document: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    async def check(self, document: Pools, *, timeout: float | timedelta | None = None) -> Preflight: ...
+    async def check(self, document: Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight: ...
 
-    async def check(self, document: Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
+    async def check(self, document: Pools | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         if isinstance(document, DocumentSet):
-            return given(SetCheck, await self._native.ask("check", _set_argument(document), timeout))
-        return given(Preflight, await self._native.ask("check", _written(document), timeout))
+            return given(SetCheck, await self._native.ask("check", _with_options(_set_argument(document), allow), timeout))
+        return given(Preflight, await self._native.ask("check", _with_options(_written(document), allow), timeout))
 
     @overload
-    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview(self, document: Pools, *, timeout: float | timedelta | None = None) -> PoolsPreview: ...
+    async def preview(self, document: Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> PoolsPreview: ...
 
     async def preview(
-        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None
     ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -696,31 +713,31 @@ class AsyncPoolDriver(_PoolDriver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, await self._native.ask("preview", asked, timeout))
-        return given(PoolsPreview, await self._native.ask("preview", _written(document), timeout))
+            return given(SetPreview, await self._native.ask("preview", _with_options(asked, allow), timeout))
+        return given(PoolsPreview, await self._native.ask("preview", _with_options(_written(document), allow), timeout))
 
     @overload
-    async def preview_delete(self, pools: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
+    async def preview_delete(self, pools: DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview_delete(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
+    async def preview_delete(self, pools: str | Pools, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    async def preview_delete(self, pools: str | Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
+    async def preview_delete(self, pools: str | Pools | DocumentSet, *, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(pools, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(pools), timeout))
-        return given(DeletionPreview, await self._native.ask("preview_delete", _target(pools), timeout))
+            return given(SetPreview, await self._native.ask("preview_delete", _with_options(_set_argument(pools), allow), timeout))
+        return given(DeletionPreview, await self._native.ask("preview_delete", _with_options(_target(pools), allow), timeout))
 
-    async def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), timeout: float | timedelta | None = None) -> RepairPreview:
+    async def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), allow_power_cut: bool = False, allow: Sequence[Risk] = (), timeout: float | timedelta | None = None) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
 
         Changes nothing, and calls no hook other than `is_ready`.
         """
-        return await self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, _limits(timeout))
+        return await self._begin("preview_repair", [_written(document), _repair(machines, None, False, allow_power_cut)], RepairPreview, _limits(timeout, allow=allow))
 
     async def preview_service(
         self,
@@ -734,6 +751,7 @@ class AsyncPoolDriver(_PoolDriver):
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
+        allow: Sequence[Risk] = (),
         timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything.
@@ -741,7 +759,7 @@ class AsyncPoolDriver(_PoolDriver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)], timeout))
+        return given(ServicePreview, await self._native.ask("preview_service", _with_options([_written(document), options, list(self._hooks)], allow), timeout))
 
     async def list(self, *, timeout: float | timedelta | None = None) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""

@@ -44,7 +44,7 @@ const CALL_ALIASES: [(&str, &[&str]); 26] = [
 ];
 
 /// Machine calls that also work as top-level commands, such as `deploy node09`.
-const MACHINE_SHORTCUTS: [&str; 11] = [
+const MACHINE_SHORTCUTS: [&str; 12] = [
     "commission",
     "deploy",
     "diagnose",
@@ -55,6 +55,7 @@ const MACHINE_SHORTCUTS: [&str; 11] = [
     "reboot",
     "release",
     "restart",
+    "shutdown",
     "unlock",
 ];
 

@@ -5,7 +5,7 @@ use clap::{Arg, ArgAction, ArgMatches};
 use super::ApiCommand;
 use crate::context::target_endpoints::format_url_without_credentials;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::{can_prompt, prompt_for_confirmation};
+use crate::output::prompt_for_confirmation;
 
 const YES: &str = "yes";
 
@@ -45,11 +45,8 @@ impl DeletionPrompt {
         Some(Self(format!("{action} \"{name}\"")))
     }
 
-    /// Prompts only on a terminal, so that scripts run unattended.
+    /// Fails without a terminal, as `delete` does.
     pub(super) async fn confirm(&self, invocation: &Invocation) -> Result<(), ExitReason> {
-        if !can_prompt() {
-            return Ok(());
-        }
         let palette = invocation.resolve_api_config()?.palette_client()?;
         let url = format_url_without_credentials(palette.base_url());
         let project = palette

@@ -76,6 +76,8 @@ pub(crate) struct ApiCall {
     deletion_prompt: Option<DeletionPrompt>,
     /// Whether the user omitted `maas` or `palette`, as in `cluster delete NAME`.
     pub(crate) is_shortcut: bool,
+    /// Whether the user typed a word such as `reboot`, which must not cut the power.
+    is_graceful: bool,
     /// The call that `events NAME` tries if no machine has the name.
     cluster_events: Option<Box<Self>>,
 }
@@ -125,6 +127,11 @@ impl ApiCall {
             if self.is_maas {
                 let client = servers.maas_client()?.with_change_log(changes.clone());
                 let row_filter = self.resolve_hardware_filters(&client).await?;
+                if self.is_graceful
+                    && let Ok(given) = &mut self.given
+                {
+                    power_cut::request_graceful_shutdown(&client, &self.name, given).await?;
+                }
                 let upload = self
                     .given
                     .as_ref()
@@ -434,6 +441,11 @@ impl ApiCall {
     fn parse<A: Api>(name: &'static str, words: Vec<OsString>) -> Result<Self, clap::Error> {
         let program = format!("palette-maas {name}");
         let known = group_api_calls_by_resource::<A>();
+        let has_graceful_alias = words.get(1).is_some_and(|word| {
+            power_cut::GRACEFUL_ALIASES
+                .iter()
+                .any(|alias| word == alias)
+        });
         let words = normalize_args::normalize_api_arguments(words, &known);
 
         let named = words
@@ -465,6 +477,8 @@ impl ApiCall {
         };
 
         let is_maas = name == "maas";
+        let is_graceful =
+            has_graceful_alias && power_cut::cuts_power(known.class, known.call.function);
         let name = format!("{}.{}", known.class, known.call.function);
         let (name, given) = match image_upload::image_file(&name, matches) {
             Some(path) => {
@@ -489,6 +503,7 @@ impl ApiCall {
             is_streaming: known.call.is_endless(),
             deletion_prompt: DeletionPrompt::from_matches(known, matches),
             is_shortcut: false,
+            is_graceful,
             cluster_events: None,
         })
     }

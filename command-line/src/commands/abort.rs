@@ -2,6 +2,7 @@
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
+use lifecycle_driver::DeletedCluster;
 use lifecycle_driver::any::{AnyDriver, AnyOutcome};
 use lifecycle_driver::stepwise::has_succeeded;
 
@@ -73,9 +74,12 @@ pub(crate) async fn run(
             }
         }
 
-        let outcome = run_with_progress(invocation, approved.abort(name))
-            .await
-            .map(AnyOutcome::from);
+        let outcome = run_with_progress(
+            invocation,
+            approved.abort(name).or_else(DeletedCluster::from_error),
+        )
+        .await
+        .map(AnyOutcome::from);
         let is_complete = has_succeeded(&outcome);
         let results = vec![DocumentResult::named("cluster", name, outcome)];
         if arguments.yes || !document_results::log_plans_changed_since_approval(&results) {

@@ -15,13 +15,20 @@ use crate::input::inapplicable_options::{OptionScope, reject_options_of_other_ki
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::format::Format;
 
+/// How a document is written.
+#[derive(Clone, Copy)]
+pub(crate) struct Form {
+    pub(crate) patches: bool,
+    pub(crate) show_secrets: bool,
+}
+
 pub(crate) async fn run_describe_command(
     invocation: &Invocation,
     operand: &str,
-    patches: bool,
+    form: Form,
     backend: &BackendArgs,
 ) -> Result<(), ExitReason> {
-    let (name, described) = fetch_document(invocation, operand, patches, backend).await?;
+    let (name, described) = fetch_document(invocation, operand, form, backend).await?;
     let name = &name;
     match invocation.output.format {
         None | Some(Format::Table) => invocation.output.print_serialized(Format::Yaml, &described),
@@ -33,9 +40,13 @@ pub(crate) async fn run_describe_command(
 async fn fetch_document(
     invocation: &Invocation,
     operand: &str,
-    patches: bool,
+    form: Form,
     backend: &BackendArgs,
 ) -> Result<(String, Described), Error> {
+    let Form {
+        patches,
+        show_secrets,
+    } = form;
     let describe_profile = async |selector: ProfileSelector| {
         reject_options_of_other_kinds(
             &[backend.first_given_backend_flag()],
@@ -44,6 +55,7 @@ async fn fetch_document(
         let profile = invocation
             .resolve_api_config()?
             .palette_driver()?
+            .show_secrets(show_secrets)
             .describe_profile(selector)
             .await?
             .document;
@@ -86,7 +98,7 @@ async fn fetch_document(
     }
 
     let describe = async |driver: &AnyDriver| {
-        Ok(match driver {
+        Ok(match &driver.clone().show_secrets(show_secrets) {
             driver if patches => Described::Cluster(Box::new(
                 driver
                     .palette("`--patches`")?

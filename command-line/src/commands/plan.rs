@@ -15,6 +15,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::commands::status::fetch_status;
 use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::context::target_endpoints::TargetEndpoints;
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::inapplicable_options;
 use crate::input::schedule::ScheduleArgs;
@@ -29,6 +30,8 @@ use crate::output::plans::{print_plans_with_estimate, shows_all};
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     files: DocumentArgs,
+    #[command(flatten)]
+    allow: AllowArgs,
     #[command(flatten)]
     pub(crate) bootstrap: BootstrapArgs,
     #[command(flatten)]
@@ -52,7 +55,7 @@ pub(crate) struct PlanArguments {
     #[arg(long, conflicts_with = "from")]
     pub(crate) prune: bool,
     /// Compare with the documents in PATH instead of with the servers; needs no credentials
-    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "backend", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "allow", "backend", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
     from: Option<PathBuf>,
     /// Number of free machines to assume with --from [default: as many as the change needs]
     #[arg(
@@ -68,6 +71,8 @@ pub(crate) struct PlanArguments {
     /// Check that the plan releases or redeploys at most COUNT in-use machines, such as 2 or 20%; overrides `max_lost` in the documents
     #[arg(long, value_name = "COUNT")]
     pub(crate) max_lost: Option<Pct>,
+    #[command(flatten)]
+    pub(crate) allow: AllowArgs,
     #[command(flatten)]
     pub(crate) schedule: ScheduleArgs,
     #[command(flatten)]
@@ -89,6 +94,7 @@ impl PlanArguments {
             schedule: ScheduleArgs::default(),
             ignore_windows: false,
             prune: false,
+            allow: AllowArgs::default(),
             bootstrap: BootstrapArgs::default(),
             backend,
         }
@@ -110,7 +116,7 @@ pub(crate) async fn run_preflight_checks(
     )?;
 
     let checks = invocation
-        .run_preflights(backend, &arguments.bootstrap, &documents)
+        .run_preflights(backend, &arguments.bootstrap, &arguments.allow, &documents)
         .await;
     let mut is_ok = true;
     let mut found = Vec::new();
@@ -160,6 +166,7 @@ pub(crate) async fn run(
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
             .prune(arguments.prune)
+            .allow(arguments.allow.risks())
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig())
     };
     let members = invocation

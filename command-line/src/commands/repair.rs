@@ -14,6 +14,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::commands::service_machines::{parse_seconds, with_shutdown_hook};
 use crate::context::driver_selection::BackendArgs;
 use crate::help::HOOK_OPTIONS;
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::{may_be_hostname, parse_name_or_document_file_argument};
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
@@ -42,12 +43,17 @@ pub(crate) struct RepairArguments {
     /// List unhealthy machines and the next repair step, without changing anything
     #[arg(long, help_heading = REPAIR)]
     dry_run: bool,
+    /// Cut the power of a healthy machine that you name, if neither MAAS nor --shut-down can shut it down gracefully
+    #[arg(long, help_heading = REPAIR)]
+    allow_power_cut: bool,
     /// Obey restart labels even outside the document's `maintenance_windows`
     #[arg(long, help_heading = REPAIR)]
     ignore_windows: bool,
     /// Skip the confirmation prompt
     #[arg(short, long, help_heading = REPAIR)]
     yes: bool,
+    #[command(flatten)]
+    allow: AllowArgs,
     /// Restart a machine after it has been unreachable for TIME, such as 10m
     #[arg(long, value_name = "TIME", value_parser = parse_seconds, help_heading = POLICY)]
     restart_after: Option<u32>,
@@ -101,6 +107,7 @@ pub(crate) async fn run(
 
     let mut options = RepairOptions::new().machines(arguments.machine);
     options.watch = arguments.watch;
+    options.allow_power_cut = arguments.allow_power_cut;
     let mut allowed = Repair::new();
     allowed.restart_after_s = arguments.restart_after;
     allowed.power_cycle_after_s = arguments.power_cycle_after;
@@ -111,6 +118,7 @@ pub(crate) async fn run(
         None => find_pools_that_own_hostname(invocation, &name).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
+        let servers = servers.allow(arguments.allow.risks());
         let servers = with_shutdown_hook(servers, arguments.shut_down.as_ref());
         options.machines.push(name);
         let preview = servers.preview_repair(&options).await?;
@@ -126,7 +134,9 @@ pub(crate) async fn run(
     } else {
         let servers_of = |driver: &AnyDriver| {
             let driver = driver.clone().ignore_windows(arguments.ignore_windows);
-            let servers = driver.servers(&name, document)?;
+            let servers = driver
+                .allow(arguments.allow.risks())
+                .servers(&name, document)?;
             Ok::<_, Error>(with_shutdown_hook(servers, arguments.shut_down.as_ref()))
         };
         let preview_repair = async |driver: &AnyDriver| {

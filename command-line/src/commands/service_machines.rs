@@ -16,6 +16,7 @@ use crate::commands::pools::run_shell_hook;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::{APPROVAL_OPTIONS, HOOK_OPTIONS};
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
 use crate::input::saved_plan::PlanOutputArgs;
@@ -77,6 +78,8 @@ pub(crate) struct ServiceArguments {
     /// Show the plan without changing anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
+    #[command(flatten)]
+    allow: AllowArgs,
     #[command(flatten)]
     plan: PlanFileArgs,
     #[command(flatten)]
@@ -173,6 +176,7 @@ pub(crate) async fn run(
             driver
                 .clone()
                 .ignore_windows(arguments.ignore_windows)
+                .allow(arguments.allow.risks())
                 .servers(&name, document)?,
             arguments.shut_down.as_ref(),
         );
@@ -204,6 +208,7 @@ pub(crate) async fn run(
         driver
             .clone()
             .ignore_windows(arguments.ignore_windows)
+            .allow(arguments.allow.risks())
             .servers(&name, document)?,
         arguments.shut_down.as_ref(),
     );

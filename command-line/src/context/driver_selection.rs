@@ -14,6 +14,7 @@ use sdk_transport::{Error, ErrorKind};
 use url::Url;
 
 use crate::context::target_endpoints::format_url_without_credentials;
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::invocation::Invocation;
 use crate::output::{can_prompt, prompt_for_secret};
@@ -291,6 +292,7 @@ impl Invocation {
         &self,
         backend: &BackendArgs,
         bootstrap: &BootstrapArgs,
+        allow: &AllowArgs,
         documents: &[AnyDocument],
     ) -> Vec<Result<Preflight, Error>> {
         let mut members = Vec::new();
@@ -299,7 +301,9 @@ impl Invocation {
             match self.create_driver_for_apply(backend, document).await {
                 Ok(driver) => members.push(SetMember {
                     document: document.clone(),
-                    driver: driver.with_bootstrap_kubeconfig(bootstrap.kubeconfig()),
+                    driver: driver
+                        .with_bootstrap_kubeconfig(bootstrap.kubeconfig())
+                        .allow(allow.risks()),
                 }),
                 Err(error) => without_driver.push((index, error)),
             }

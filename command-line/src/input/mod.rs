@@ -1,5 +1,6 @@
 //! User input: documents, saved plans and checks of command-line arguments.
 
+pub(crate) mod allowed_risks;
 pub(crate) mod argument_masking;
 pub(crate) mod deletion_operands;
 pub(crate) mod documents;

@@ -1,6 +1,7 @@
 //! Saved plans: the JSON or YAML output of `plan`, or of `--dry-run` in other commands.
 
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 use clap::Args;
 use lifecycle_driver::stepwise::PlanFile;
@@ -15,6 +16,9 @@ pub(crate) struct PlanFileArgs {
     /// Run this saved plan without prompting; fail if more changes are needed
     #[arg(long, value_name = "FILE", help_heading = APPROVAL_OPTIONS)]
     plan: Option<PathBuf>,
+    /// Standard input can be read only once.
+    #[arg(skip)]
+    parsed: OnceLock<Result<SetPlan, Error>>,
 }
 
 impl PlanFileArgs {
@@ -42,8 +46,14 @@ impl PlanFileArgs {
             "save a new plan with `{}`, or with `--out` in `delete` and `service`",
             command!("plan", "FILE", "--out", "plan.json")
         );
-        let plans = read_file_or_stdin(path)
-            .and_then(|(text, file)| select(&SetPlan::parse(&text, &file)?));
+        let read =
+            || read_file_or_stdin(path).and_then(|(text, file)| SetPlan::parse(&text, &file));
+        let plans = self
+            .parsed
+            .get_or_init(read)
+            .as_ref()
+            .map_err(Error::clone)
+            .and_then(select);
         plans.map(Some).map_err(|error| error.with_hint(hint))
     }
 }

@@ -12,7 +12,7 @@ pub(crate) struct ScheduleArgs {
     /// Run up to N documents at once, as far as their dependencies and the free machines allow [default: 1]
     #[arg(long, value_name = "N", value_parser = parse_concurrency, help_heading = HEADING)]
     concurrency: Option<NonZero<u32>>,
-    /// Fail after three attempts to add a node, start no document after a failure, and move one cluster to a new profile version before the others
+    /// Fail after three attempts to add a node, and start no document after a failure
     #[arg(long, help_heading = HEADING)]
     pub(crate) fail_fast: bool,
 }

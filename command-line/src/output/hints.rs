@@ -31,6 +31,7 @@ pub(crate) fn render_suggestion(
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
         Suggestion::Option("without_maas") => "`--without-maas` (which `login` can store in a login profile)".to_owned(),
         Suggestion::Option(name) => flag(name),
+        Suggestion::Allow(risk) => format!("`--allow {}`", risk.replace('_', "-")),
         // A name of one word already reads like its option.
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
         Suggestion::MaasCommand { resource, action } => {
@@ -473,6 +474,7 @@ mod tests {
             ("service", "max_parallel"),
             ("service", "shut_down"),
             ("service", "allow_power_cut"),
+            ("repair", "allow_power_cut"),
         ] {
             let arguments = root.find_subcommand(command).unwrap().get_arguments();
             let mut flags =

@@ -27,7 +27,7 @@ pub use parse::check_syntax;
 pub use patch::{HelmScope, Overrides, Patch};
 pub use preset::Preset;
 pub use review::{DroppedEntries, Review, UnknownPath};
-pub use secrets::{redact_key, split_credentials};
+pub use secrets::{has_secret_argument, redact_key, split_credentials};
 
 use value::Map;
 

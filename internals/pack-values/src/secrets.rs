@@ -72,6 +72,19 @@ pub(crate) fn may_contain_secret(value: &Value) -> bool {
     }
 }
 
+/// Returns whether the commands in a text seem to pass a token or a password, as in `curl -u user:password`.
+#[must_use]
+pub fn has_secret_argument(text: &str) -> bool {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let is_secret = |pair: &[&str]| {
+        let is_login =
+            ["-u", "-U", "--user", "--proxy-user"].contains(&pair[0]) && pair[1].contains(':');
+        let is_option = pair[0].starts_with("--") && classify(pair[0]) == Secrecy::Credential;
+        is_login || is_option || pair == ["sshpass", "-p"] || ["Bearer", "Basic"].contains(&pair[0])
+    };
+    words.iter().any(|word| has_token(word)) || words.windows(2).any(is_secret)
+}
+
 /// Masks the part of a key that may be a value. Without a space, YAML reads `password:hunter2` as one key.
 #[must_use]
 pub fn redact_key(key: &str) -> String {

@@ -8,4 +8,6 @@ mod secret_masking;
 mod text_masking;
 
 pub use json_list::to_json_list_item;
-pub use secret_masking::{SECRECY_FIELDS, mask_secrets, mask_url_passwords, reject_masked_urls};
+pub use secret_masking::{
+    SECRECY_FIELDS, mask_document_secrets, mask_secrets, mask_url_passwords, reject_masked_urls,
+};

@@ -21,6 +21,37 @@ pub fn mask_secrets(kind: &Type, value: &mut Value) {
     mask_undeclared_secrets(value, is_export);
 }
 
+/// Masks the credentials in a part of a document, as [`mask_secrets`] does in a response. Every mask is [`TEXT_MASK`].
+pub fn mask_document_secrets(value: &mut Value) {
+    fn unify_masks(value: &mut Value, original: &Value) {
+        match (value, original) {
+            (Value::String(text), Value::String(original)) if text != original => {
+                *text = text.replace(&format!(":{MASK}@"), &format!(":{TEXT_MASK}@"));
+            }
+            (Value::Array(values), Value::Array(originals)) => {
+                values
+                    .iter_mut()
+                    .zip(originals)
+                    .for_each(|(value, original)| unify_masks(value, original));
+            }
+            (Value::Object(fields), original) => {
+                for (name, value) in fields {
+                    // A patch can have a password of digits, which a response has only in a text.
+                    if value.is_number() && is_credential(name, &value.to_string()) {
+                        *value = TEXT_MASK.into();
+                    }
+                    unify_masks(value, &original[name]);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    let original = value.clone();
+    mask_undeclared_secrets(value, false);
+    unify_masks(value, &original);
+}
+
 /// Masks the values whose type says that they are secret.
 fn mask_declared_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {

@@ -47,6 +47,8 @@ pub enum Suggestion {
     VendorInstaller,
     /// An option of a driver operation, which the CLI has as a flag: "`approve_repave`".
     Option(&'static str),
+    /// The consent to the risk of this name: "`data_loss` in `allow`".
+    Allow(&'static str),
     /// An argument of a client call, or the path of a value within an argument: "`agent_name`".
     Argument(String),
     /// A client call: "`machines.list()`".
@@ -173,6 +175,7 @@ impl Suggestion {
             Self::ShowSteps => "steps, listed in `steps`".to_owned(),
             Self::VendorInstaller => format!("see `{}()`", rename("vendor_installers")),
             Self::Option(name) => format!("`{name}`"),
+            Self::Allow(risk) => format!("`{risk}` in `allow`"),
             Self::Argument(name) => format!("`{name}`"),
             Self::Call { resource: Some(resource), method } => format!("`{}.{}()`", rename(resource), rename(method)),
             Self::Call { resource: None, method } => format!("`{}()`", rename(method)),

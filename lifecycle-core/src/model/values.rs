@@ -215,6 +215,25 @@ impl Version {
     }
 }
 
+impl Version {
+    /// Reads the Kubernetes version in a tag such as `1.27`, `1.27.x` or `v1.26.4-rke2r1`. An absent patch number is 0.
+    #[must_use]
+    pub fn from_tag(tag: &str) -> Option<Self> {
+        let numbers = tag
+            .strip_prefix('v')
+            .unwrap_or(tag)
+            .split(['-', '+', '_'])
+            .next()?;
+        let mut numbers = numbers.split('.').map(|number| number.parse().ok());
+        let (major, minor) = (numbers.next()??, numbers.next()??);
+        Some(Self::new(
+            major,
+            minor,
+            numbers.next().flatten().unwrap_or(0),
+        ))
+    }
+}
+
 impl FromStr for Version {
     type Err = ValueError;
     fn from_str(s: &str) -> Result<Self, ValueError> {

@@ -21,6 +21,15 @@ impl PoolSpec {
         backend == ManagedBy::ClusterApi && self.role == PoolRole::Worker && !self.azs.is_empty()
     }
 
+    /// Returns whether `apply` updates the pool's zones one after another, so that `max_parallel` holds for the whole pool.
+    #[must_use]
+    pub fn updates_zones_in_turn(&self, backend: ManagedBy) -> bool {
+        self.has_deployment_per_zone(backend)
+            && self.azs.len() > 1
+            && self.strategy == crate::Strategy::ContractFirst
+            && self.size > self.max_parallel.max(1)
+    }
+
     /// Returns the parts of the pool that are updated independently. Each has the pool's name and strategy.
     pub(crate) fn split_into_deployments(&self, backend: ManagedBy) -> Vec<Self> {
         if !self.has_deployment_per_zone(backend) {

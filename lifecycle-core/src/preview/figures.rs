@@ -67,12 +67,17 @@ impl PoolAvailability {
         let deployments = pool.split_into_deployments(backend);
         let unavailable = deployments
             .iter()
-            .map(|deployment| deployment.surge_and_unavailable().1.min(deployment.size))
-            .fold(0, u32::saturating_add);
+            .map(|deployment| deployment.surge_and_unavailable().1.min(deployment.size));
+        let is_in_turn = pool.updates_zones_in_turn(backend);
+        let unavailable = if is_in_turn {
+            unavailable.max().unwrap_or(0)
+        } else {
+            unavailable.fold(0, u32::saturating_add)
+        };
         let may_shrink = planner == Planner::Engine && allows_contract_first_fallback(pool);
         Self {
             strategy: pool.strategy,
-            has_parallel_zones: deployments.len() > 1,
+            has_parallel_zones: deployments.len() > 1 && !is_in_turn,
             allowed: unavailable.max(may_shrink.into()),
             had,
             below_floor: DegradedPeriod::default(),

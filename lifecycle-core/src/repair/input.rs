@@ -221,7 +221,9 @@ impl Pool {
 }
 
 impl Machine {
-    pub(super) const fn is_healthy(&self) -> bool {
+    /// Returns whether no check finds fault with the machine.
+    #[must_use]
+    pub const fn is_healthy(&self) -> bool {
         self.health_failure.is_none()
     }
 

@@ -7,10 +7,11 @@ use super::tree::{Entry, Node, Value, push_pointer_token};
 use crate::prelude::*;
 
 /// The sections whose fields are recorded. Other mappings hold the user's own keys, or have no optional plain values.
-const SECTIONS: [&str; 6] = [
+const SECTIONS: [&str; 7] = [
     "backup_policy",
     "control_plane",
     "features",
+    "maas",
     "machine_management",
     "machines",
     "workers",

@@ -160,3 +160,19 @@ fn codes_are_unique_and_have_a_meaning() {
         );
     }
 }
+
+#[test]
+fn version_is_read_from_the_tags_of_every_distribution() {
+    for (tag, expected) in [
+        ("1.27", Some((1, 27, 0))),
+        ("1.27.x", Some((1, 27, 0))),
+        ("v1.30.2+k3s1", Some((1, 30, 2))),
+        ("1.26.4-rke2r1-build20230412", Some((1, 26, 4))),
+        ("1", None),
+        ("1.x", None),
+        ("latest", None),
+    ] {
+        let expected = expected.map(|(major, minor, patch)| Version::new(major, minor, patch));
+        assert_eq!(Version::from_tag(tag), expected, "{tag}");
+    }
+}

@@ -9,12 +9,12 @@ fn three_zone_options(backend: ManagedBy, strategy: Strategy) -> RolloutOptions 
 }
 
 #[test]
-fn each_zone_has_its_own_surge_and_unavailable_nodes() {
+fn each_zone_has_its_own_surge_but_contract_first_takes_one_node_down() {
     for size in 1..9 {
         let zones = size.min(3);
         for (strategy, expected) in [
             (Strategy::ExpandFirst, (size + zones, size)),
-            (Strategy::ContractFirst, (size, size - zones)),
+            (Strategy::ContractFirst, (size, size - 1)),
         ] {
             let plan =
                 plan_rollout(size, &three_zone_options(ManagedBy::ClusterApi, strategy)).unwrap();

@@ -209,6 +209,24 @@ impl AnyDriver {
         self
     }
 
+    /// See [`Driver::show_secrets`]. `false` keeps the current setting.
+    #[must_use]
+    pub fn show_secrets(mut self, show: bool) -> Self {
+        match &mut self {
+            Self::Clusters(driver) => driver.context.shows_secrets |= show,
+            Self::ClusterApi(driver) => driver.context.shows_secrets |= show,
+            Self::Pools(_) => {}
+        }
+        self
+    }
+
+    /// Adds to the risks that the driver allows. See [`Driver::allow`].
+    #[must_use]
+    pub fn allow(mut self, risks: impl IntoIterator<Item = crate::Risk>) -> Self {
+        self.limits_mut().allowed.extend(risks);
+        self
+    }
+
     /// Lets the operations of one run share their lists of machines.
     pub(crate) fn share_machine_lists(&mut self, cache: &MachineListCache) {
         if let Self::Clusters(driver) = self {

@@ -41,6 +41,8 @@ pub(crate) struct Context {
     pub(crate) limits: OperationLimits,
     pub(crate) forecast: Forecast,
     pub(super) digest_key: CachedKey,
+    /// Whether `describe` exports credentials.
+    pub(crate) shows_secrets: bool,
 }
 
 impl Context {

@@ -17,18 +17,41 @@ use super::observe::{
     observe_existing_cluster, read_cluster_status, read_existing_cluster_without_maas,
 };
 use super::stall_detection::find_rollout_stalls;
+use crate::document::masked_secrets::{has_mask, mask, unmask, warn_of_masks};
 use crate::problem::problems_to_error;
 use crate::status::repairs::add_quarantined_workers;
 use crate::{Problem, Status};
 
 pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<ClusterDocument, Error> {
-    let (document, warnings) = export_document_and_warnings(ctx, name).await?;
+    let (mut document, warnings) = export_document_and_warnings(ctx, name).await?;
+    if !ctx.shows_secrets && mask(&mut document.addons)? {
+        warn_of_masks();
+    }
     for problem in warnings {
         warn(
             &problem
                 .hint("applying the unchanged document keeps it")
                 .to_string(),
         );
+    }
+    Ok(document)
+}
+
+/// Gives the masks in `addons` the values that the cluster has. The gate refuses any other mask.
+pub(super) async fn unmask_addons(
+    ctx: &Context,
+    document: &ClusterDocument,
+) -> Result<ClusterDocument, Error> {
+    let mut document = document.clone();
+    if has_mask(&document.addons) {
+        let stored = Box::pin(export_document_and_warnings(ctx, &document.name)).await;
+        if let Some((stored, _)) = crate::problem::none_if_not_found(stored)? {
+            unmask(&mut document.addons, &stored.addons);
+            // An edited manifest has no name, so only its position identifies it.
+            for (addon, stored) in document.addons.iter_mut().zip(&stored.addons) {
+                unmask(addon, stored);
+            }
+        }
     }
     Ok(document)
 }

@@ -6,10 +6,11 @@ use lifecycle_core::spec::ClusterDocument;
 
 use super::object::{DELETE_FIRST_ANNOTATION, Object};
 use super::observe::DEPLOYMENT_LABEL;
+use super::observe::{has_on_delete_strategy, machine_version};
 use super::rollout_stages::StagedChanges;
 use super::scaling::{OwnerSize, autoscaler_bounds};
 use crate::gate::{Cause, Effect, PoolChange, Progress, Proposal, Repave, Target};
-use crate::plan::approval::ReplacementTargets;
+use crate::plan::approval::{ReplacementTargets, has_approval_ended};
 use crate::plan::loss_limit::{PoolSize, group_by_pool};
 use crate::plan::settings::repeated_replacement_path;
 use crate::status::count;
@@ -26,9 +27,24 @@ pub(super) fn approval_targets(document: &ClusterDocument, effect: &Effect) -> R
 }
 
 impl StagedChanges {
+    /// Returns the stored approval, unless its change has ended. An upgrade by several minor versions outlasts its nodes.
+    pub(super) fn current_approval(&self, document: &ClusterDocument) -> Option<&str> {
+        let observed = &self.observed;
+        let annotation = observed.approval_annotation()?;
+        let running = observed
+            .node_pool_objects()
+            .filter(|owner| !has_on_delete_strategy(owner));
+        let oldest = running.filter_map(machine_version).min();
+        let is_upgrading = oldest
+            .zip(document.kubernetes_version)
+            .is_some_and(|(now, wanted)| now.minor < wanted.minor);
+        (is_upgrading || has_approval_ended(annotation, &observed.nodes()) != Some(true))
+            .then_some(annotation)
+    }
+
     pub(super) fn to_proposal(&self, document: &ClusterDocument, place: Endpoints) -> Proposal {
         let effect = self.to_effect(document, place);
-        let annotation = self.observed.approval_annotation();
+        let annotation = self.current_approval(document);
         let is_resumed = replacement_targets(document, &effect).is_approved_by(annotation);
 
         let is_approved_earlier = approval_targets(document, &effect).is_approved_by(annotation);

@@ -305,8 +305,11 @@ pub(super) async fn read_protections(
     }
     let in_maintenance = system_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
     let status = read_cluster_status(ctx, observed, &Status::default()).await?;
+    let guests = Guests::list_on_machines(&ctx.maas, &effect.system_ids_at_risk()).await?;
     Ok(Protections {
-        guests: Guests::list_on_machines(&ctx.maas, &effect.system_ids_at_risk()).await?,
+        guests: guests
+            .with_hidden_nodes(&ctx.maas, &status.unknown_machines)
+            .await?,
         ..Protections::new(in_maintenance, &status)
     })
 }

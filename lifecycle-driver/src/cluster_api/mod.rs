@@ -143,6 +143,7 @@ impl ClusterApiDriver {
             limits: OperationLimits::default(),
             forecast: Forecast::default(),
             digest_key: crate::plan::digest::CachedKey::default(),
+            shows_secrets: false,
         };
         Ok(Self { context })
     }
@@ -285,6 +286,13 @@ impl ClusterApiDriver {
         preview::assess_apply(&self.context, cluster.into())
     }
 
+    /// Makes [`describe`](Self::describe) export the credentials in `addons` instead of masks. Default: `false`.
+    #[must_use]
+    pub fn show_secrets(mut self, show: bool) -> Self {
+        self.context.shows_secrets = show;
+        self
+    }
+
     /// Returns the document of an existing cluster. Applying that document changes nothing.
     ///
     /// Emits a warning for each setting of the cluster that a document cannot express.
@@ -339,8 +347,9 @@ impl ClusterApiDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if the
     /// cluster was not created from a document, is managed by a GitOps tool or hosts the controllers;
-    /// [`Timeout`](sdk_transport::ErrorKind::Timeout); a failed request.
+    /// [`LEFTOVERS`](crate::LEFTOVERS) if a machine is still allocated; [`Timeout`](sdk_transport::ErrorKind::Timeout); a
+    /// failed request.
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
-        delete::start_delete(&self.context, name)
+        delete::start_delete(&self.context, name).map(DeletedCluster::check_released)
     }
 }

@@ -122,7 +122,7 @@ pub(super) fn machine_version(object: &Object) -> Option<Version> {
     } else {
         "/spec/version"
     };
-    object.str_at(pointer).parse().ok()
+    Version::from_tag(object.str_at(pointer))
 }
 
 pub(super) fn is_owned_by(machine: &Object, (kind, name): &ObjectKey) -> bool {

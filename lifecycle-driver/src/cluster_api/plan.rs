@@ -42,7 +42,7 @@ use super::takeover::{
 };
 use crate::gate::is_waivable;
 use crate::inventory::cluster_moves::predict_moves;
-use crate::inventory::reservations::check_reservations;
+use crate::inventory::reservations::check_protected;
 use crate::inventory::{MaasInventory, images::list_images};
 use crate::manifests::with_addons;
 use crate::preflight::constraints::check_unsent_constraints;
@@ -77,7 +77,9 @@ fn render_objects(
     let mut objects: Vec<Object> = objects.collect();
     keep_selectors(&mut objects, earlier);
 
+    // The stages of an update limit Contract First, which the objects alone cannot.
     let warnings = rendered.warnings.into_iter().map(Problem::from);
+    let warnings = warnings.filter(|warning| !warning.path.ends_with("/rolling_update"));
     Ok((objects, warnings.collect()))
 }
 
@@ -119,7 +121,7 @@ pub(super) async fn plan_changes(
     ctx.check_cluster_api_crds().await?;
     let (observed, (preflight, inventory)) = tokio::join!(
         observe_cluster(ctx, name),
-        preflight::check_inventory(&ctx.maas, &document, positions, &ctx.forecast),
+        preflight::check_inventory(&ctx.maas, &document, positions, &ctx.forecast, &ctx.policy),
     );
     let mut observed = observed?;
     let version = observed.control_plane.as_ref().and_then(machine_version);
@@ -372,9 +374,9 @@ async fn read_affected_machines(
             .blockers
             .extend(add_line_numbers(unsent, source.positions));
 
-        let reserved = check_reservations(&spec, &inventory.reserved);
+        let reserved = check_protected(&spec, &inventory.tagged, &ctx.policy);
         staged.protections.reservations = add_line_numbers(reserved, source.positions);
-        staged.protections.has_hidden_reservations = !inventory.sees_all_machines;
+        staged.protections.has_hidden_reservations = inventory.has_hidden_reservations;
     }
     if staged.observed.cluster.is_some() && !inventory.sees_all_machines {
         let status = read_cluster_status(ctx, &staged.observed, &Status::default()).await?;

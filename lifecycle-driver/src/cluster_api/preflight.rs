@@ -13,7 +13,7 @@ use sdk_transport::Error;
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::holders::list_held_machines;
 use crate::inventory::forecast::Forecast;
-use crate::inventory::reservations::check_reservations_for_creation;
+use crate::inventory::reservations::check_protected_for_creation;
 use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::capacity::check_pool_capacity;
@@ -29,7 +29,8 @@ pub async fn check(
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Preflight {
-    let (preflight, _) = check_inventory(client, document, positions, &Forecast::default()).await;
+    let (forecast, policy) = Default::default();
+    let (preflight, _) = check_inventory(client, document, positions, &forecast, &policy).await;
     if !preflight.ok
         && Box::pin(has_api_server(client, document))
             .await
@@ -70,6 +71,7 @@ pub(super) async fn check_inventory(
     document: &ClusterDocument,
     positions: &Positions,
     forecast: &Forecast,
+    policy: &lifecycle_core::Policy,
 ) -> (Preflight, Option<MaasInventory>) {
     let mut document = document.clone();
     document.managed_by = ManagedBy::ClusterApi;
@@ -85,7 +87,7 @@ pub(super) async fn check_inventory(
             checks.push(check_maas_key_is_admin(client, inventory).await);
             checks.extend(resources::check_referenced_resources(&document, inventory));
             let now_ms = client.clock().now().as_millisecond();
-            checks.push(check_machines(&document, inventory, now_ms));
+            checks.push(check_machines(&document, inventory, policy, now_ms));
         }
         Err(error) => {
             let server = CheckName::MaasServer;
@@ -177,7 +179,12 @@ fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
     groups
 }
 
-fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms: i64) -> Check {
+fn check_machines(
+    document: &ClusterDocument,
+    inventory: &MaasInventory,
+    policy: &lifecycle_core::Policy,
+    now_ms: i64,
+) -> Check {
     const NAME: CheckName = CheckName::Machines;
     let machines = match &inventory.machines {
         Ok(machines) => machines,
@@ -197,7 +204,9 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .clone()
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
-    problems.extend(check_reservations_for_creation(&document.plan(), inventory));
+    let mut spec = document.plan();
+    spec.managed_by = lifecycle_core::ManagedBy::ClusterApi;
+    problems.extend(check_protected_for_creation(&spec, inventory, policy));
     problems.extend(check_unsent_constraints(
         &document.plan(),
         machines,

@@ -37,7 +37,8 @@ pub(super) fn assess_apply<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
     Box::pin(async move {
-        let document = source.document;
+        let document = &super::describe::unmask_addons(ctx, source.document).await?;
+        let source = DocumentRef::from((document, source.positions));
         let staged = match plan_changes(ctx, source, None).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
                 return Ok(Assessment::rejected(source.name(), error));
@@ -250,7 +251,13 @@ pub(super) fn preflight_document<'a>(
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
         let ((maas_checks, _), preview) = tokio::join!(
-            preflight::check_inventory(&ctx.maas, source.document, source.positions, &ctx.forecast),
+            preflight::check_inventory(
+                &ctx.maas,
+                source.document,
+                source.positions,
+                &ctx.forecast,
+                &ctx.policy
+            ),
             assess_apply(ctx, source),
         );
         match preview.map(Assessment::into_checked_preview) {

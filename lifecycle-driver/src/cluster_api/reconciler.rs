@@ -435,6 +435,7 @@ pub(super) fn start_apply(
     let (document, positions) = source.into_owned();
     let supervisor = Supervisor::new("apply", &document.name, &ctx.clock).limited_by(&ctx.watch);
     Operation::start(supervisor, move |report| async move {
+        let document = super::describe::unmask_addons(&ctx, &document).await?;
         let source = DocumentRef::from((&document, &positions));
         let applied = apply_document(&ctx, source, &options, &report).await?;
         record_ignored_values(&ctx, &document, &report).await;
@@ -545,8 +546,10 @@ async fn record_approval(
             .announce_step(describe_replacement(name, &effect.replaced_nodes()))
             .await;
     }
-    if !replacement.is_approved_by(annotation) {
-        let annotation = replacement.to_string();
+    if !replacement.is_approved_by(staged.current_approval(document)) {
+        let annotation = replacement.to_annotation(crate::plan::approval::newest_node_ms(
+            &staged.observed.nodes(),
+        ));
         let result = ctx
             .set_approval_annotation(name, Some(&annotation), permit)
             .await;

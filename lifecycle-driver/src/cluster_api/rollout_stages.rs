@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use cluster_api::kubernetes_of_image;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::change_rules::check_cluster_api_version;
-use lifecycle_core::{Code, Version};
+use lifecycle_core::{Code, ManagedBy, Version};
 
 use super::object::{Object, ObjectKey, is_worker_pool};
 use super::observe::{Snapshot, is_owned_by, pool_name};
@@ -72,6 +72,12 @@ impl StagedChanges {
         pools.collect()
     }
 
+    pub(super) fn replaces_machines_of(&self, owner: &Object) -> bool {
+        let key = owner.kind_and_name();
+        let mut machines = self.observed.machines_of(&key);
+        machines.any(|machine| self.replaces_machine(machine))
+    }
+
     pub(super) fn replaces_machine(&self, machine: &Object) -> bool {
         let mut owners = self.replaced_owners.iter();
         self.overdue_machines.contains(machine.uid())
@@ -114,6 +120,47 @@ impl Stage {
     }
 }
 
+impl Stage {
+    /// Gives each further replaced zone of a pool in `in_turn` a later stage. A zone that is being updated comes first.
+    fn split_by_zone(mut self, in_turn: &BTreeSet<String>, staged: &StagedChanges) -> Vec<Self> {
+        let is_replaced_zone = |object: &mut Object| {
+            is_worker_pool(object)
+                && in_turn.contains(pool_name(object))
+                && staged.replaces_machines_of(object)
+        };
+        let mut zones: Vec<Object> = self.objects.extract_if(.., is_replaced_zone).collect();
+        let observed = &staged.observed;
+        zones.sort_by_key(|zone| {
+            observed
+                .owner(&zone.kind_and_name())
+                .is_none_or(|now| observed.is_pool_updated(now))
+        });
+
+        let description = self.description.clone();
+        let mut stages = vec![self];
+        let mut turns: BTreeMap<String, usize> = BTreeMap::new();
+        for zone in zones {
+            let turn = turns.entry(pool_name(&zone).to_owned()).or_default();
+            if *turn == stages.len() {
+                stages.push(Self {
+                    description: description.clone(),
+                    objects: Vec::new(),
+                });
+            }
+            stages[*turn].objects.push(zone);
+            *turn += 1;
+        }
+        stages
+    }
+}
+
+/// Returns the names of the pools whose zones are updated one after another.
+pub(super) fn pools_updated_in_turn(document: &ClusterDocument) -> BTreeSet<String> {
+    let pools = document.plan().workers.into_iter();
+    let in_turn = pools.filter(|pool| pool.updates_zones_in_turn(ManagedBy::ClusterApi));
+    in_turn.map(|pool| pool.id).collect()
+}
+
 /// Orders the objects by minor version. If the control plane is replaced, it comes before the workers.
 pub(super) fn build_rollout_stages(
     steps: Vec<(&ClusterDocument, Vec<Object>)>,
@@ -124,10 +171,14 @@ pub(super) fn build_rollout_stages(
     let replaces = control_plane.is_some_and(|pool| replaced.contains(pool))
         || (!replaced.is_empty() && staged.observed.is_control_plane_outdated());
     let count = steps.len();
+    let in_turn = steps
+        .last()
+        .map(|(step, _)| pools_updated_in_turn(step))
+        .unwrap_or_default();
 
     let versions = staged.observed.deployments.iter();
     let versions = versions.map(|pool| pool.str_at("/spec/template/spec/version"));
-    let versions = versions.filter_map(|text| text.parse::<Version>().ok());
+    let versions = versions.filter_map(Version::from_tag);
     let mut workers = versions.map(|version| version.minor).min();
     let versions = steps.iter().map(|(step, _)| step.kubernetes_version);
     let minors: Vec<Option<u32>> = versions.map(|version| Some(version?.minor)).collect();
@@ -179,6 +230,7 @@ pub(super) fn build_rollout_stages(
     let stages = stages.into_iter();
     stages
         .flat_map(|stage| stage.split_off_shrinking_zones(&staged.scaling))
+        .flat_map(|stage| stage.split_by_zone(&in_turn, staged))
         .collect()
 }
 

@@ -62,6 +62,21 @@ impl StagedChanges {
         let shrinking = shrinking.map(|owner| &*owner.pool);
         pools.extend(shrinking.filter(|pool| self.has_approval_for(document, pool)));
 
+        // Contract First takes nodes down in one zone at a time.
+        let in_turn = super::rollout_stages::pools_updated_in_turn(document);
+        let replaced = stage
+            .objects
+            .iter()
+            .filter(|object| is_worker_pool(object) && self.replaces_machines_of(object));
+        let replaced = replaced
+            .map(pool_name)
+            .filter(|pool| in_turn.contains(*pool));
+        pools.extend(replaced.filter(|pool| {
+            let mut members = nodes.iter().filter(|node| node.pool == *pool);
+            members.any(|node| outdated.contains(&node.name))
+                || self.has_approval_for(document, pool)
+        }));
+
         let applied = self
             .kept_owners()
             .filter(|key| !self.differing.contains(key));
@@ -108,7 +123,7 @@ impl StagedChanges {
     fn has_approval_for(&self, document: &ClusterDocument, pool: &str) -> bool {
         let replacement =
             ReplacementTargets::with_node_settings(&document.plan(), |name| name == pool);
-        replacement.is_approved_by(self.observed.approval_annotation())
+        replacement.is_approved_by(self.current_approval(document))
     }
 
     /// Returns the control plane and the pools that `update_order` puts first, if the stage replaces workers.

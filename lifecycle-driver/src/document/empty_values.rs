@@ -56,6 +56,7 @@ fn needs_value(pointer: &str) -> bool {
                 "addon_profiles" | "cluster_profile",
                 "packs" | "variables" | "version"
             )
+            | ("features", "backup_policy")
             | ("kubernetes", "context")
             | ("machines", _)
             | ("packs", "append" | "patch" | "presets" | "values")

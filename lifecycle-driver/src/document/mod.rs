@@ -15,6 +15,7 @@ mod error_hints;
 mod file;
 mod from_text;
 mod gateway_file;
+pub(crate) mod masked_secrets;
 pub(crate) mod pack_files;
 mod referenced_files;
 pub(crate) mod secrets;

@@ -79,7 +79,7 @@ impl AnyDriver {
     ///
     /// | Driver | Queries | Arguments |
     /// |---|---|---|
-    /// | any | `check`, `preview`, `preview_with_prune` | document |
+    /// | any | `check`, `preview` | document |
     /// | any | `check`, `preview`, `preview_delete` | `{"documents": […]}` |
     /// | any | `status`, `describe` | name |
     /// | any | `preview_delete` | name or document |
@@ -105,10 +105,25 @@ impl AnyDriver {
     /// | machine pools | `status_of_document` | document |
     /// | machine pools | `check_manifests` | cluster document |
     ///
+    /// To pass the options of a run, such as `prune` or `allow`, wrap the arguments: `{"run_options": {…}, "arguments": …}`.
+    ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
     /// errors of the method with that name.
-    pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
+    pub fn ask<'a>(
+        &'a self,
+        name: &'a str,
+        mut given: Value,
+    ) -> BoxFuture<'a, Result<String, Error>> {
+        if let Some(options) = given.get_mut("run_options").map(Value::take) {
+            return Box::pin(async move {
+                let request: RunRequest = json_input::from_value(&options)
+                    .map_err(|error| Error::invalid_input(error.message))?;
+                let driver = self.clone().limited(&request)?;
+                driver.ask(name, given["arguments"].take()).await
+            });
+        }
+
         if sets::is_set(&given) {
             Box::pin(sets::run_query(self, name, given))
         } else {

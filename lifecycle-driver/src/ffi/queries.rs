@@ -20,7 +20,7 @@ use crate::{Created, DeletionPreview, ReplaceOptions, Status};
 enum Query {
     Check(DocumentArg),
     Preview(DocumentArg),
-    PreviewWithPrune(DocumentArg),
+
     PreviewDelete(Target),
     Status(Target),
     Describe(Target),
@@ -94,10 +94,6 @@ pub(super) async fn run_query(
     match query {
         Query::Check(source) => to_json(&driver.check(&source.parse_for_driver(driver)?).await?),
         Query::Preview(source) => {
-            to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
-        }
-        Query::PreviewWithPrune(source) => {
-            let driver = &driver.clone().prune(true);
             to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
         }
         Query::PreviewDelete(target) => {

@@ -1,4 +1,4 @@
-//! Finds the masks that a user has copied from the CLI's output into a document. No request may contain one.
+//! Finds the masks in a document that stand for no stored value. No request may contain one.
 
 use lifecycle_core::Code;
 use sdk_transport::redact::TEXT_MASK;
@@ -13,14 +13,14 @@ pub(crate) fn find_masks(document: &impl Serialize) -> Vec<Problem> {
     find_below("", &serde_json::to_value(document).unwrap_or_default())
 }
 
-fn find_below(path: &str, value: &Value) -> Vec<Problem> {
+pub(crate) fn find_below(path: &str, value: &Value) -> Vec<Problem> {
     let find_in =
         |key: String, child| find_below(&format!("{path}/{}", escape_pointer(&key)), child);
     match value {
         Value::String(text) if text.contains(TEXT_MASK) => {
             let message = format!("the document has the mask {TEXT_MASK} in place of a secret");
             let hint =
-                "restore the secret, or print the value again with the CLI's `--show-secrets`";
+                "write the secret; a mask keeps only a value that is stored at the same place";
             vec![Problem::new(Code::Invalid, path, message).hint(hint)]
         }
         Value::Array(items) => items

@@ -13,6 +13,7 @@ mod opening_plan;
 pub(crate) mod proposal;
 pub(crate) mod protections;
 pub(crate) mod repave;
+pub(crate) mod risks;
 mod saved_plans;
 #[cfg(test)]
 mod tests;
@@ -25,4 +26,5 @@ pub(crate) use self::effect::{Cause, Effect, PoolChange, Target};
 pub(crate) use self::proposal::{Consent, Progress, Proposal, is_waivable};
 pub(crate) use self::protections::Protections;
 pub(crate) use self::repave::Repave;
+pub(crate) use self::risks::{Harm, Risk};
 pub(crate) use self::verdict::{Admission, Permit, RecoveryPermit};

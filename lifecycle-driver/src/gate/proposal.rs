@@ -8,9 +8,11 @@ use sdk_transport::Error;
 use super::effect::Effect;
 use super::protections::Protections;
 use super::repave::Repave;
+use super::risks::Harm;
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::loss_limit::PoolSize;
 use crate::plan::operation_plan::OperationPlan;
+use crate::plan::safety_limits::OperationLimits;
 use crate::problem::problems_from_error;
 use crate::status::{Status, count};
 use crate::{ApplyOptions, Endpoints, Problem, Purpose};
@@ -67,6 +69,8 @@ pub(crate) struct Proposal {
     /// Errors that `ignore_blockers` passes, because the back end can wait until they are resolved.
     pub(crate) waivable: Vec<Problem>,
     pub(crate) protections: Protections,
+    /// Each is a blocker unless the effect's plan allows its risk.
+    pub(super) harms: Vec<Harm>,
     /// A warning for each check that a denied read has prevented.
     pub(crate) skipped_checks: Vec<Problem>,
     /// The number of machines in use, to which a percentage in `max_lost` refers.
@@ -87,6 +91,7 @@ impl Proposal {
             blockers: Vec::new(),
             waivable: Vec::new(),
             protections: Protections::default(),
+            harms: Vec::new(),
             skipped_checks: Vec::new(),
             in_use: 0,
             max_lost: None,
@@ -140,6 +145,23 @@ impl Proposal {
                 self.blockers.push(problem);
             }
         }
+    }
+
+    /// Adds what the operation destroys or stops. Its saved plan remembers the risks that `limits` allow.
+    pub(crate) fn add_harms(&mut self, harms: Vec<Harm>, limits: &OperationLimits) {
+        self.harms.extend(harms);
+        self.effect.base.allowed = limits.allowed_risks();
+    }
+
+    /// Returns an error for each harm that is refused, and a warning for each other harm.
+    pub(super) fn judge_harms(&self) -> impl Iterator<Item = Problem> {
+        let allowed = &self.effect.base.allowed;
+        self.harms.iter().map(|harm| harm.judge(allowed))
+    }
+
+    /// Returns the warnings about the harms that the caller has allowed.
+    pub(crate) fn accepted_harms(&self) -> impl Iterator<Item = Problem> {
+        self.judge_harms().filter(|problem| !problem.is_error())
     }
 
     /// Returns the warning about the checks for which MAAS has not provided the facts.

@@ -18,9 +18,12 @@ pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
 pub(crate) struct Protections {
     /// System IDs.
     pub(crate) in_maintenance: BTreeSet<String>,
+    /// Whether the tag for maintenance mode exists, so that a hidden machine can have it.
+    pub(crate) has_maintenance_tag: bool,
     /// System IDs.
     pub(crate) locked: BTreeSet<String>,
-    /// An error for each node pool whose constraints match a reserved machine, with the argument [`arg::POOL`].
+    /// An error for each node pool whose constraints match a machine that is reserved or in maintenance,
+    /// with the argument [`arg::POOL`].
     pub(crate) reservations: Vec<Problem>,
     /// Whether MAAS may hide further reserved machines from the API key.
     pub(crate) has_hidden_reservations: bool,
@@ -30,10 +33,12 @@ pub(crate) struct Protections {
 }
 
 impl Protections {
-    pub(crate) fn new(in_maintenance: BTreeSet<String>, status: &Status) -> Self {
+    /// `in_maintenance` is absent if MAAS has no tag for maintenance mode.
+    pub(crate) fn new(in_maintenance: Option<BTreeSet<String>>, status: &Status) -> Self {
         let locked = status.machines.iter().filter(|machine| machine.locked);
         Self {
-            in_maintenance,
+            has_maintenance_tag: in_maintenance.is_some(),
+            in_maintenance: in_maintenance.unwrap_or_default(),
             locked: locked.map(|machine| machine.system_id.clone()).collect(),
             unknown: status.unknown_machines.iter().cloned().collect(),
             ..Self::default()

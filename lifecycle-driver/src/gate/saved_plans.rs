@@ -38,7 +38,14 @@ impl Effect {
         // `max_lost` is a limit and not desired state, so it is not part of the fingerprint.
         let mut wanted = document.clone();
         wanted.max_lost = None;
-        Self::for_document(&wanted.name, &wanted, place, key)
+        let mut effect = Self::for_document(&wanted.name, &wanted, place, key);
+        // Resolving a profile restores its masks, or refuses them.
+        effect.masks.retain(|mask| {
+            !["/cluster_profile/", "/addon_profiles/"]
+                .iter()
+                .any(|field| mask.path.starts_with(field))
+        });
+        effect
     }
 
     /// Returns the effect of a document on Palette, whose saved plan remembers whether it prunes.

@@ -1,19 +1,89 @@
-//! The warning that lists the checks for which the gate lacks facts from MAAS.
+//! The rules for the protections about which the gate lacks facts from MAAS.
 //!
-//! The facts are missing if the driver has no MAAS, or if MAAS hides other users' machines from its API key.
+//! The facts are missing if the driver has no MAAS, or if MAAS hides other users' machines from its API key. The gate
+//! refuses unless the key's own evidence rules a protection out. A lock needs none, because MAAS enforces it.
 
-use super::effect::Effect;
+use sdk_transport::message;
+
+use super::effect::{Effect, Target};
 use super::protections::Protections;
 use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
+use crate::maas_access::WITHOUT_MAAS;
 use crate::plan::operation_plan::OperationPlan;
+use crate::plan::text::format_names;
 use crate::warning_codes::MAAS_UNCHECKED;
 use crate::{Problem, Purpose};
 
 const OF_NODES: &str = "maintenance mode, locks, guest VMs";
 const GUESTS: &str = "guest VMs";
-const RESERVATIONS: &str = "reserved machines";
+const LOCKS: &str = "locks";
+
+/// The error code for a change that could affect a protected machine which MAAS hides from the API key.
+pub const HIDDEN_MACHINE: &str = "E_HIDDEN_MACHINE";
+
+/// Returns the error for an allocation that could get a hidden machine which a pool has reserved.
+pub(crate) fn hidden_reservations_error(can_skip_maas: bool) -> Problem {
+    let message = "cannot check that no reserved machine is allocated, because MAAS hides machines from this API key";
+    let cause = "a machine pool with `same_machine` reserves machines in this region";
+    hidden_machine_error(message.to_owned(), can_skip_maas).with_evidence("cause", cause)
+}
+
+fn hidden_machine_error(message: String, can_skip_maas: bool) -> Problem {
+    let problem = Problem::error(HIDDEN_MACHINE, message);
+    if can_skip_maas {
+        problem.hint(message![
+            USE_ADMINISTRATORS_KEY,
+            ", or skip the checks with ",
+            WITHOUT_MAAS
+        ])
+    } else {
+        problem.hint(USE_ADMINISTRATORS_KEY)
+    }
+}
 
 impl Protections {
+    /// Returns an error for each protection that a hidden machine may have, and that the effect would break.
+    pub(super) fn check_hidden(&self, effect: &Effect) -> Vec<Problem> {
+        let place = &effect.base.place;
+        if place.lacks_maas() {
+            return Vec::new();
+        }
+
+        let can_skip_maas = place.palette.is_some();
+        let refuse = |subject: &str, cause: &str, may_have: &dyn Fn(&Target) -> bool| {
+            let machines = effect.machines_at_risk().filter(|it| may_have(it));
+            let mut names: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
+            names.sort();
+            let message =
+                format!("cannot check {subject}, because MAAS hides machines from this API key");
+            (!names.is_empty()).then(|| {
+                hidden_machine_error(message, can_skip_maas)
+                    .with_evidence("machines", format_names(&names))
+                    .with_evidence("cause", cause)
+            })
+        };
+
+        let maintenance = refuse(
+            "maintenance mode",
+            "the MAAS tag `maintenance` exists, and may be on a hidden machine",
+            &|it| self.has_maintenance_tag && self.unknown.contains(&it.resource.name),
+        );
+        let guests = refuse(
+            "for guest VMs",
+            "these machines may host VMs of other users",
+            &|it| {
+                self.guests
+                    .may_be_hidden_on(&it.resource.name, it.system_id.as_ref())
+            },
+        );
+        let reservations = (self.has_hidden_reservations && effect.allocates())
+            .then(|| hidden_reservations_error(can_skip_maas));
+        [maintenance, guests, reservations]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+
     /// Returns the warning about the checks that this effect needs, and that cannot be made.
     pub(crate) fn unchecked_warning(&self, effect: &Effect) -> Option<Problem> {
         let hidden = || Some(hidden_machines_warning(&self.list_unchecked(effect)?));
@@ -33,22 +103,12 @@ impl Protections {
 
         let mut at_risk = effect.machines_at_risk();
         let risks_hidden_machine = at_risk.any(|it| self.unknown.contains(&it.resource.name));
-        let mut checks = Vec::new();
         if risks_hidden_machine {
-            checks.push(OF_NODES);
-        } else if self.guests.are_unknown_on(&effect.system_ids_at_risk()) {
-            checks.push(GUESTS);
+            return Some(LOCKS.to_owned());
         }
-        if self.has_hidden_reservations && effect.allocates() {
-            checks.push(RESERVATIONS);
-        }
-        (!checks.is_empty()).then(|| checks.join(", "))
+        let are_guests_unknown = self.guests.are_unknown_on(&effect.system_ids_at_risk());
+        are_guests_unknown.then(|| GUESTS.to_owned())
     }
-}
-
-/// Returns the warning for a new cluster or gateway. A reserved machine keeps its owner until its release has ended.
-pub(crate) fn hidden_reservations_warning() -> Problem {
-    hidden_machines_warning(RESERVATIONS)
 }
 
 fn hidden_machines_warning(checks: &str) -> Problem {

@@ -54,6 +54,8 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     problems.extend(effect.masks.iter().cloned());
     let protections = &proposal.protections;
     problems.extend(protections.check(effect));
+    problems.extend(protections.check_hidden(effect));
+    problems.extend(proposal.judge_harms().filter(Problem::is_error));
     if !consent.ignores_blockers {
         problems.extend(proposal.waivable.iter().cloned());
     }

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use maas_client::{Client, MachineFilter, NodeStatus, VmHost};
+use maas_client::compatibility::Feature;
+use maas_client::{Client, MachineFilter, NodeStatus, UsedAddressOptions, VmHost};
 use sdk_transport::{Error, ErrorKind};
 
 use super::MaasInventory;
@@ -10,6 +11,7 @@ use super::forecast::Forecast;
 use super::visibility::sees_all_machines;
 use super::vm_hosts::list_vm_hosts;
 use crate::Problem;
+use crate::problem::ignore_error_kinds;
 
 /// The error code for a rejected release of machines that host VMs of other clusters or users.
 pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
@@ -18,8 +20,12 @@ pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
 pub(crate) struct Guests {
     /// The hostnames of guest VMs and the names of their VM hosts, by the system ID of the host machine.
     by_host: BTreeMap<String, Vec<(String, String)>>,
-    /// The system IDs of the machines that may have guests which the API key cannot see.
+    /// The system IDs of the machines about which MAAS says nothing, because the API key may not list the VM hosts.
     unknown: BTreeSet<String>,
+    /// The system IDs of the VM hosts that use more cores than the VMs that the API key can see.
+    with_hidden_guests: BTreeSet<String>,
+    /// The names of the nodes whose machines MAAS hides, and that may host guests.
+    hidden_hosts: BTreeSet<String>,
 }
 
 impl Guests {
@@ -81,13 +87,39 @@ impl Guests {
             let names = others.map(|machine| (machine.hostname.clone(), host.name.clone()));
             let on_host = guests.by_host.entry(host_id.to_owned()).or_default();
             on_host.extend(names);
+
+            let visible_cores: u64 = machines
+                .iter()
+                .map(|machine| u64::from(machine.cpu_count))
+                .sum();
+            if host.used.cores > visible_cores {
+                guests.with_hidden_guests.insert(host_id.to_owned());
+            }
         }
 
         // A guest can belong to another user than its host.
-        if !guests.by_host.is_empty() && !sees_all_machines(maas).await? {
-            guests.unknown = guests.by_host.keys().cloned().collect();
+        if !guests.with_hidden_guests.is_empty() && sees_all_machines(maas).await? {
+            guests.with_hidden_guests.clear();
         }
         Ok(guests)
+    }
+
+    /// Adds which of the nodes whose machines MAAS hides may host guests. Sends no request if there is no such node.
+    pub(crate) async fn with_hidden_nodes(
+        mut self,
+        maas: &Client,
+        nodes: &[String],
+    ) -> Result<Self, Error> {
+        if !nodes.is_empty() {
+            self.hidden_hosts = Box::pin(find_possible_hosts(maas, nodes)).await?;
+        }
+        Ok(self)
+    }
+
+    /// Returns whether a machine, or the hidden machine of a node, may have guests that the API key cannot see.
+    pub(crate) fn may_be_hidden_on(&self, node: &str, system_id: Option<&String>) -> bool {
+        self.hidden_hosts.contains(node)
+            || system_id.is_some_and(|id| self.with_hidden_guests.contains(id))
     }
 
     pub(crate) fn are_unknown_on(&self, system_ids: &BTreeSet<&str>) -> bool {
@@ -140,4 +172,47 @@ impl Guests {
         let hint = "delete the clusters that use these VMs first";
         error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
     }
+}
+
+/// Every key sees each VM host with its used cores, and the hostname behind each address. Canonical RBAC hides VM hosts.
+async fn find_possible_hosts(maas: &Client, nodes: &[String]) -> Result<BTreeSet<String>, Error> {
+    let all_nodes = || nodes.iter().cloned().collect();
+    let hosts = match list_vm_hosts(maas).await {
+        Err(error) if error.kind() == ErrorKind::Forbidden => return Ok(all_nodes()),
+        Err(error) if error.kind() == ErrorKind::Refused => return Ok(BTreeSet::new()),
+        hosts => hosts?,
+    };
+    if !maas.whoami().await?.is_local && !maas.has_feature(Feature::Entitlements).await? {
+        return Ok(all_nodes());
+    }
+
+    let busy = hosts.iter().filter(|host| host.used.cores > 0);
+    let busy: BTreeSet<&String> = busy
+        .filter_map(|host| host.host.as_ref()?.system_id.as_ref())
+        .collect();
+    let mut possible = if busy.is_empty() {
+        BTreeSet::new()
+    } else {
+        all_nodes()
+    };
+    if possible.is_empty() {
+        return Ok(possible);
+    }
+
+    for subnet in maas.subnets().list().await?.complete()? {
+        let options = UsedAddressOptions::new();
+        let addresses = maas
+            .subnets()
+            .ip_addresses(subnet.id.to_string(), &options)
+            .await;
+        let addresses = ignore_error_kinds(&[ErrorKind::Forbidden], addresses)?;
+        let holders = addresses
+            .iter()
+            .flatten()
+            .flat_map(|address| &address.node_summary);
+        for holder in holders.filter(|holder| !busy.contains(&holder.system_id)) {
+            possible.remove(&holder.hostname);
+        }
+    }
+    Ok(possible)
 }

@@ -9,6 +9,7 @@ pub(crate) mod guests;
 pub(crate) mod images;
 pub(crate) mod region_erasure;
 pub(crate) mod reservations;
+pub(crate) mod sent_constraints;
 pub(crate) mod usage;
 pub(crate) mod visibility;
 pub(crate) mod vm_hosts;
@@ -20,8 +21,7 @@ use lifecycle_core::spec::{ClusterDocument, subnet_id};
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
 use maas_client::compatibility::{Feature, ServerVersion};
 use maas_client::{
-    Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost, reserved_by,
-    url_batches,
+    Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost, url_batches,
 };
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
@@ -29,11 +29,15 @@ use serde::Deserialize;
 use self::cache::MachineListCache;
 use self::forecast::{Forecast, Listing};
 use self::images::{Images, list_images};
-use self::visibility::user_sees_all_machines;
+
+use self::sent_constraints::least_sent_constraints;
+use self::visibility::{may_hide_reserved_machines, user_sees_all_machines};
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
 };
+
+use crate::problem::none_if_not_found;
 use crate::reconcile::is_transient;
 pub(crate) use machine_conversion::{convert_machine_status, machine_from_maas};
 
@@ -43,6 +47,8 @@ pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
     /// Whether the lists include the machines of other users.
     pub(crate) sees_all_machines: bool,
+    /// Whether the document's pools could get a reserved machine that the lists omit.
+    pub(crate) has_hidden_reservations: bool,
     pub(crate) version: String,
     pub(crate) zones: Result<Vec<String>, Error>,
     pub(crate) pools: Result<Vec<String>, Error>,
@@ -50,8 +56,10 @@ pub(crate) struct MaasInventory {
     pub(crate) images: Result<Images, Error>,
     pub(crate) subnets: Result<Vec<Subnet>, Error>,
     pub(crate) machines: Result<Vec<Machine>, Error>,
-    /// The machines that have the tag of a machine pool, including those that cannot be deployed.
-    pub(crate) reserved: Vec<Machine>,
+    /// The subnets in which the free machines that fit the document's pools boot.
+    pub(crate) boot_subnets: BTreeSet<IpNet>,
+    /// The machines that are free or being released and have any tag, including those that cannot be deployed.
+    pub(crate) tagged: Vec<Machine>,
     /// Hosts on which MAAS composes a VM if no machine is free.
     pub(crate) vm_hosts: Vec<VmHost>,
     /// Whether `vm_hosts` is empty because the API key may not list them.
@@ -121,11 +129,17 @@ impl MaasInventory {
 
         let known_pools: &[String] = pools.as_deref().unwrap_or_default();
         let plan = document.plan();
+        let has_hidden_reservations =
+            !sees_all_machines && Box::pin(may_hide_reserved_machines(maas, &plan)).await?;
         let listed = list_resource_pool_machines(maas, &plan, known_pools, cache, forecast).await;
         let tagged = listed.iter().flatten();
-        let tagged = tagged.filter(|machine| reserved_by(&machine.tag_names, &[]).is_some());
-        let reserved = tagged.map(machine_from_maas).collect();
+        let tagged = tagged.filter(|machine| {
+            !machine.tag_names.is_empty()
+                && may_be_allocated(convert_machine_status(machine.status))
+        });
+        let tagged = tagged.map(machine_from_maas).collect();
 
+        let boot_subnets = find_boot_subnets(&plan, listed.as_deref().unwrap_or_default());
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
             Err(_) => Vec::new(),
@@ -164,6 +178,7 @@ impl MaasInventory {
         Ok(Self {
             user,
             sees_all_machines,
+            has_hidden_reservations,
             version,
             zones,
             pools,
@@ -171,7 +186,8 @@ impl MaasInventory {
             images,
             subnets,
             machines,
-            reserved,
+            boot_subnets,
+            tagged,
             vm_hosts,
             are_vm_hosts_denied,
             usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
@@ -204,6 +220,35 @@ impl MaasInventory {
             ]
         })
     }
+}
+
+fn find_boot_subnets(spec: &ClusterSpec, machines: &[maas_client::Machine]) -> BTreeSet<IpNet> {
+    let pools = spec.pools().filter(|pool| pool.size > 0);
+    let constraints: Vec<PoolSpec> = pools
+        .map(|pool| least_sent_constraints(pool, spec.managed_by))
+        .collect();
+    let mut subnets = BTreeSet::new();
+    for machine in machines.iter().filter(|it| it.status == NodeStatus::Ready) {
+        // The links of a boot NIC in a bond or a bridge belong to that interface.
+        let boot_vlan = machine
+            .boot_interface
+            .as_ref()
+            .and_then(|nic| Some(nic.vlan.as_ref()?.id));
+        let nics = machine.interface_set.iter().chain(&machine.boot_interface);
+        let nics = nics.filter(|nic| nic.vlan.as_ref().map(|vlan| vlan.id) == boot_vlan);
+        let linked = nics
+            .flat_map(|nic| &nic.links)
+            .filter_map(|link| link.subnet.as_ref()?.network());
+        let new: Vec<IpNet> = linked.filter(|subnet| !subnets.contains(subnet)).collect();
+        if !new.is_empty()
+            && constraints
+                .iter()
+                .any(|pool| machine_from_maas(machine).fits(pool))
+        {
+            subnets.extend(new);
+        }
+    }
+    subnets
 }
 
 async fn find_undeployable_machines(
@@ -417,6 +462,10 @@ pub(crate) fn is_being_released(status: MachineStatus) -> bool {
     )
 }
 
+fn may_be_allocated(status: MachineStatus) -> bool {
+    status == MachineStatus::Ready || is_being_released(status)
+}
+
 /// Fails with `E_UNSUPPORTED` if the MAAS version is too old to deploy the pool's machines in memory.
 pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), Error> {
     if ServerVersion::parse(version).has(Feature::InMemoryDeployment) {
@@ -430,17 +479,15 @@ pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), E
     )))
 }
 
+/// Returns `None` if the tag does not exist. Only that proves that no hidden machine is in maintenance.
 pub(crate) async fn system_ids_in_maintenance(
     maas: &Client,
     policy: &Policy,
-) -> Result<BTreeSet<String>, Error> {
-    let machines = match maas.tags().machines(&policy.maintenance_tag).await {
-        // The tag exists only while a machine is in maintenance.
-        Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
-        machines => machines?.complete()?,
+) -> Result<Option<BTreeSet<String>>, Error> {
+    let Some(machines) = none_if_not_found(maas.tags().machines(&policy.maintenance_tag).await)?
+    else {
+        return Ok(None);
     };
-    Ok(machines
-        .into_iter()
-        .map(|machine| machine.system_id)
-        .collect())
+    let machines = machines.complete()?.into_iter();
+    Ok(Some(machines.map(|machine| machine.system_id).collect()))
 }

@@ -14,6 +14,8 @@ pub(crate) struct Usage {
     pub(crate) machines: BTreeMap<String, String>,
     /// The profile versions and pack values that an existing cluster does not have yet.
     pub(crate) moves_to: BTreeSet<String>,
+    /// The profile versions that a new cluster gets.
+    pub(crate) created_with: BTreeSet<String>,
     /// The profile versions and pack values of a cluster that has failed or is still rolling out.
     pub(crate) unproven: BTreeSet<String>,
     /// The plan with the highest use of machines and addresses, if that is not the expected plan.

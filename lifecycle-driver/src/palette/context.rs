@@ -93,6 +93,8 @@ pub(crate) struct Context {
     pub(crate) forecast: Forecast,
     /// Whether the findings of Palette's validation routes are only warnings.
     pub(crate) ignores_validation: bool,
+    /// Whether `describe` exports credentials.
+    pub(crate) shows_secrets: bool,
     pub(crate) stored_forms: FoundForms,
     pub(crate) digest_key: CachedKey,
     /// The UID of the listed cluster that the caller has passed in place of a name.
@@ -124,6 +126,7 @@ impl Context {
             written_profiles: Vec::new(),
             forecast: Forecast::default(),
             ignores_validation: false,
+            shows_secrets: false,
             listed_uid: None,
             gateway_values: GatewayValues::default(),
             digest_key: CachedKey::default(),

@@ -38,10 +38,10 @@ use super::{ClusterOrGateway, Driver};
 use crate::maas_access::is_maas_configured;
 
 use super::commands::follow::{start_cluster_event_stream, start_gateway_event_stream};
-use super::commands::profile_export::Overrides;
 use super::commands::replace::{preview_replace, start_replace};
 use super::commands::scale::{Resize, start_gateway_resize, start_scale};
 use super::commands::update::{build_profile_update_request, start_apply};
+use super::observe::profile_export::Overrides;
 use super::observe::project::fetch_cluster_project_label;
 use crate::driver_methods::{cluster_node_methods, run_setters};
 use crate::gate::Assessment;
@@ -97,6 +97,15 @@ impl Driver {
     pub fn without_maas(mut self, skip: bool) -> Self {
         self.context.maas.is_skipped = skip;
         self.context.limits.accepts_unknown_maas = skip;
+        self
+    }
+
+    /// Makes [`describe`](Self::describe) and its relatives export credentials instead of masks. Default: `false`.
+    ///
+    /// `apply` keeps the stored value for a mask, so only a document for another cluster needs this.
+    #[must_use]
+    pub fn show_secrets(mut self, show: bool) -> Self {
+        self.context.shows_secrets = show;
         self
     }
 
@@ -366,7 +375,8 @@ impl Driver {
     ///
     /// # Errors
     /// - [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with `E_DELETE_NOT_PROVISIONED`.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with `E_DELETE_NOT_PROVISIONED`, or afterwards with
+    ///   [`LEFTOVERS`](crate::LEFTOVERS) if a machine is still allocated.
     /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
         start_deletion(&self.context, name, DeletionMode::Delete)
@@ -670,9 +680,8 @@ impl Driver {
 
     /// Deletes a private cloud gateway and waits until MAAS has released its machines.
     ///
-    /// A machine that is not released is reported as a leftover, with the command that releases it.
-    ///
     /// # Errors
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with [`LEFTOVERS`](crate::LEFTOVERS) if a machine is not released.
     /// - [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) with the clusters that still use the gateway.
     pub fn delete_gateway(&self, name: &str) -> Operation<DeletedCluster> {

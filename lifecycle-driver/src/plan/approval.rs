@@ -2,23 +2,68 @@
 //!
 //! The driver keeps no state between calls, so an approved operation annotates the cluster before it changes anything.
 //! A resumed operation finds the annotation and needs no second approval for the remaining nodes. The annotation is
-//! removed when the cluster is up to date.
+//! removed when the cluster is up to date. An interrupted run leaves it behind, so it also says when the approval ends.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use lifecycle_core::ClusterSpec;
+use lifecycle_core::{ClusterSpec, Millis};
 use sdk_transport::{Error, Message, Suggestion, message, write_escaped};
 use serde_json::json;
 
 use super::format_count;
 use super::settings::REMOVED;
 use super::text::format_names;
-use crate::{APPROVAL_NEEDED, Problem};
+use crate::{APPROVAL_NEEDED, ObservedNode, Problem};
 use lifecycle_core::spec::fingerprint;
 
 /// Separates the revision of a pool from the hash of its labels and taints.
 const SETTINGS_SEPARATOR: char = '+';
+
+/// Precedes the creation time of the newest node that an approval covers.
+const END_PREFIX: char = '@';
+/// Takes the place of that time while the change has yet to replace nodes that do not exist.
+const OPEN_END: &str = "open";
+
+/// Returns whether every node that a stored approval covers is gone, or `None` if the approval does not say.
+pub(crate) fn has_approval_ended(annotation: &str, nodes: &[ObservedNode]) -> Option<bool> {
+    let parts = annotation.split(' ');
+    let end = parts
+        .clone()
+        .find_map(|part| part.strip_prefix(END_PREFIX))?;
+    let Ok(newest_ms) = end.parse::<Millis>() else {
+        return Some(false);
+    };
+
+    let pools: Vec<&str> = parts
+        .filter_map(|part| Some(part.split_once('=')?.0))
+        .collect();
+    let is_covered = |node: &ObservedNode| {
+        pools.contains(&&*node.pool) && node.created_ms.is_none_or(|ms| ms <= newest_ms)
+    };
+    Some(!nodes.iter().any(is_covered))
+}
+
+/// Returns an open approval with `newest_ms` as its end, and otherwise `None`.
+///
+/// It stays open while one of its pools is `waiting` for its turn, because that pool may still get new nodes.
+pub(crate) fn limit_approval(
+    annotation: &str,
+    newest_ms: Millis,
+    waiting: &BTreeSet<String>,
+) -> Option<String> {
+    let targets = annotation
+        .strip_suffix(OPEN_END)?
+        .strip_suffix(END_PREFIX)?;
+    let mut pools = targets.split(' ').filter_map(|part| part.split_once('='));
+    let is_waiting = pools.any(|(pool, _)| waiting.contains(pool));
+    (!is_waiting).then(|| format!("{targets}{END_PREFIX}{newest_ms}"))
+}
+
+/// Returns the creation time of the newest node, on the clock of its back end.
+pub(crate) fn newest_node_ms(nodes: &[ObservedNode]) -> Option<Millis> {
+    nodes.iter().filter_map(|node| node.created_ms).max()
+}
 
 /// The target revision of each pool whose nodes are replaced, by pool name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,6 +112,12 @@ impl ReplacementTargets {
         self.0.is_empty()
     }
 
+    /// Returns the stored approval. It ends once the pools have no node from `newest_ms` or earlier.
+    pub(crate) fn to_annotation(&self, newest_ms: Option<Millis>) -> String {
+        let end = newest_ms.map_or_else(|| OPEN_END.to_owned(), |ms| ms.to_string());
+        format!("{self} {END_PREFIX}{end}")
+    }
+
     pub(crate) fn is_approved_by(&self, annotation: Option<&str>) -> bool {
         let parts = annotation.unwrap_or_default().split(' ');
         let approved: BTreeMap<&str, &str> =
@@ -82,7 +133,7 @@ impl ReplacementTargets {
     }
 }
 
-/// The value of the annotation: `control-plane=0f3a9c21 workers=77b1e0d4`.
+/// The start of the annotation: `control-plane=0f3a9c21 workers=77b1e0d4`.
 impl fmt::Display for ReplacementTargets {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pools = self

@@ -13,7 +13,7 @@ use super::digest::DocumentDigest;
 use super::endpoints::Endpoints;
 use super::settings::{PlannedSettings, repeated_replacement_path};
 use super::{format_count, join_names_truncated};
-use crate::ResourceKind;
+use crate::{ResourceKind, Risk};
 
 /// The error code for an operation that would exceed its saved plan.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
@@ -101,6 +101,7 @@ pub(crate) struct OperationPlan {
     /// The checks of a deletion that hidden machines have prevented.
     pub(crate) unchecked: Option<String>,
     pub(crate) prunes: Option<bool>,
+    pub(crate) allowed: Vec<Risk>,
 }
 
 /// Why no operation may run under a stored plan.
@@ -159,6 +160,7 @@ impl OperationPlan {
             max_replaced: BTreeMap::new(),
             unchecked: None,
             prunes: None,
+            allowed: Vec::new(),
         }
     }
 

@@ -1,7 +1,7 @@
 //! The saved plan and the `max_lost` limit of an operation, and the checks against that plan during a run.
 
 use super::pinned_versions::PinnedVersions;
-use crate::gate::Effect;
+use crate::gate::{Effect, Risk};
 use crate::plan::text::outcome_so_far;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -146,9 +146,18 @@ pub(crate) struct OperationLimits {
     pub(crate) accepts_unknown_maas: bool,
     /// Whether the caller has asked to remove the settings that no document has set.
     pub(crate) prunes: bool,
+    /// The risks that the caller has allowed.
+    pub(crate) allowed: BTreeSet<Risk>,
 }
 
 impl OperationLimits {
+    /// Returns the risks that the caller or the saved plan allows, in order.
+    pub(crate) fn allowed_risks(&self) -> Vec<Risk> {
+        let mut allowed = self.allowed.clone();
+        allowed.extend(self.agreement.iter().flat_map(|saved| &saved.allowed));
+        allowed.into_iter().collect()
+    }
+
     /// Returns whether the caller or the saved plan asks to prune. The plans of release 0.1.0 always did.
     pub(crate) fn prunes(&self) -> bool {
         self.prunes

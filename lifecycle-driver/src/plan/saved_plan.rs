@@ -12,6 +12,7 @@ use super::digest::DocumentDigest;
 use super::endpoints::Endpoints;
 use super::operation_plan::{AffectedResource, Defect, OperationPlan, Purpose};
 use super::settings::PlannedSettings;
+use crate::Risk;
 
 const VERSION: u32 = 1;
 /// Precedes the digest of a document in a plan that has a key.
@@ -64,6 +65,9 @@ pub struct SavedPlan {
     /// Whether the plan for the document of a Palette cluster or gateway removes the settings that no document has set.
     /// Such a plan without this field removes them too.
     pub prune: Option<bool>,
+    /// The risks that were allowed at planning. An operation under the plan needs no new consent to them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub allow: Vec<Risk>,
 }
 
 impl SavedPlan {
@@ -102,6 +106,7 @@ impl SavedPlan {
             chosen: self.chosen.clone(),
             taken: self.taken.clone(),
             prunes: self.prune,
+            allowed: self.allow.clone(),
             binds_earlier_values: self.earlier_values.is_some(),
             ..OperationPlan::new(self.purpose, &self.name, self.place.clone(), String::new())
         };
@@ -143,6 +148,7 @@ impl OperationPlan {
             chosen: self.chosen,
             taken: self.taken,
             prune: self.prunes,
+            allow: self.allowed,
         };
         saved.id = saved.checksum();
         saved

@@ -32,6 +32,11 @@ impl PlanView {
                 view.problems.extend(saved.unchecked_warning());
             }
         }
+        if !saved.allowed.is_empty() {
+            let risks: Vec<String> = saved.allowed.iter().map(ToString::to_string).collect();
+            let risks = risks.join(", ").replace('_', " ");
+            view.notes.push(format!("This plan allows: {risks}."));
+        }
         view
     }
 

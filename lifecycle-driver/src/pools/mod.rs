@@ -34,6 +34,7 @@ pub use self::context::error_codes::CODES;
 pub use self::context::hooks::{HookReplies, HookRequest, HookedOperation, OperationItem};
 pub use self::store::annotations::{rename_annotations, snapshot_annotations};
 pub use self::store::machine_queries::{addresses_of, agent_name_of, owner_of};
+pub use self::store::snapshot_text::snapshot_text;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -251,8 +252,8 @@ impl PoolDriver {
         Box::pin(preview_delete(&self.context, name, file))
     }
 
-    /// Releases all machines of the named pools without draining them. For Kubernetes workers, use
-    /// [`destroy`](Self::destroy).
+    /// Releases all machines of the named pools. It cannot drain, so it refuses Kubernetes workers unless you
+    /// [`allow`](Self::allow) that. For those, use [`destroy`](Self::destroy).
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Errors of the MAAS client.

@@ -181,6 +181,16 @@ impl<T> Operation<T> {
 }
 
 impl<T: 'static> Operation<T> {
+    /// Lets `recover` turn the operation's error into a result.
+    #[doc(hidden)]
+    pub fn or_else(mut self, recover: fn(Error) -> Result<T, Error>) -> Self {
+        let work = self.work.take();
+        self.work =
+            work.map(|work| -> Work<T> { Box::pin(async move { work.await.or_else(recover) }) });
+        self.outcome = self.outcome.take().map(|outcome| outcome.or_else(recover));
+        self
+    }
+
     pub(crate) fn map<U: 'static>(self, into: fn(T) -> Result<U, Error>) -> Operation<U> {
         Operation {
             work: self

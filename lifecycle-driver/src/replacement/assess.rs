@@ -14,8 +14,8 @@ use super::order::{awaits_successors, is_settled, order_nodes, select_nodes};
 use super::record::request_key;
 use crate::gate::{Assessment, Cause, Effect, PoolChange, Proposal, Repave, Target};
 use crate::inventory::forecast::Forecast;
-use crate::inventory::reservations::check_reservations;
-use crate::inventory::visibility::sees_all_machines;
+use crate::inventory::reservations::check_protected;
+use crate::inventory::visibility::{may_hide_reserved_machines, sees_all_machines};
 use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::plan::operation_plan::OperationPlan;
 use crate::plan::text::format_names;
@@ -149,14 +149,17 @@ impl Request<'_> {
             let (no_nodes, forecast) = (BTreeMap::new(), Forecast::default());
             let machines =
                 list_candidate_machines(maas, spec, &pools, &no_nodes, &forecast).await?;
-            Ok((machines, sees_all_machines(maas).await?))
+            let sees_all = sees_all_machines(maas).await?;
+            let is_hidden = !sees_all && may_hide_reserved_machines(maas, spec).await?;
+            Ok((machines, sees_all, is_hidden))
         });
-        let (machines, is_administrator) = listed.await?.unwrap_or_default();
+        let (machines, is_administrator, has_hidden_reservations) =
+            listed.await?.unwrap_or_default();
 
         // The paths would refer to a document.
-        let reserved = check_reservations(spec, &machines).into_iter();
+        let reserved = check_protected(spec, &machines, &self.env.policy).into_iter();
         proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
-        proposal.protections.has_hidden_reservations = !is_administrator;
+        proposal.protections.has_hidden_reservations = has_hidden_reservations;
         proposal.add_findings(unsent_constraint_errors(spec, &machines, &proposal.effect));
         if keeps_out {
             let problems = check_prerequisites(nodes, spec, &machines, is_administrator);

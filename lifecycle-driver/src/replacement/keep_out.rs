@@ -12,8 +12,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use crate::gate::Permit;
+use crate::inventory::sent_constraints::machines_matching_sent_constraints;
 use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
-use crate::preflight::constraints::machines_matching_sent_constraints;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::warning_codes::RELEASE_UNVERIFIED;
 use crate::{ObservedNode, Problem};

@@ -17,7 +17,7 @@ use super::verdict::{NOT_STARTED, has_succeeded};
 use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind, Subject};
 use crate::gateway::DEFAULT_MANIFEST;
 use crate::reconcile::Reporter;
-use crate::{PoolDriver, ProfileSelector};
+use crate::{DeletedCluster, PoolDriver, ProfileSelector};
 
 /// Returns the driver for a document. Every driver can apply machine pools, because they need only MAAS.
 fn select_driver(
@@ -154,6 +154,8 @@ fn to_targets(
     let targets = set.documents().iter().rev().map(|document| {
         let mut driver = select_driver(driver, document, request)?.for_document(Some(document))?;
         driver.limits_mut().max_lost = None;
+        let saved = request.set_plan.iter();
+        let driver = driver.allow(saved.flat_map(|plan| plan.allowed_risks(document.name())));
         Ok(DeletionTarget {
             name: document.name().to_owned(),
             kind: document.kind(),
@@ -214,7 +216,7 @@ pub(super) async fn delete(
 }
 
 /// Fails if any document has an error, and prefers a document's own error to `NOT_STARTED`. The details list the result
-/// or the error of every document. As for a single deletion, leftovers alone are part of the result.
+/// or the error of every document.  As for a single deletion, a machine that is left allocated is an error.
 fn to_outcome(
     results: impl Iterator<Item = (AnyDocument, Result<AnyOutcome, Error>)>,
     report: &Reporter,
@@ -230,7 +232,10 @@ fn to_outcome(
 
         let outcome = DocumentOutcome::new(&document, result.as_ref().ok().cloned());
         let mut entry = json!(outcome);
-        if let Err(error) = result {
+        let deleted = outcome.deleted_cluster.clone();
+        if let Err(error) =
+            result.and_then(|_| deleted.map(DeletedCluster::check_released).transpose())
+        {
             entry["error"] =
                 json!({"code": error.code(), "message": error.message(), "hint": error.hint()});
             errors.push(error);
@@ -260,6 +265,11 @@ fn to_outcome(
         .cloned()
         .unwrap_or_default();
     details.insert("documents".to_owned(), listed.into());
+    let leftovers = if error.code() == crate::LEFTOVERS && failed.len() == 1 {
+        Vec::new()
+    } else {
+        leftovers
+    };
     Err(error
         .with_evidence("failed", failed.join("; "))
         .with_evidence("left behind", leftovers.join("; "))

@@ -63,7 +63,7 @@ impl DeletionTarget {
     /// A cluster that Palette is still provisioning is aborted.
     pub(super) fn delete(&self) -> Result<Operation<AnyOutcome>, Error> {
         let name = &self.name;
-        Ok(match (&self.driver, &self.profile, self.kind) {
+        let deletion = match (&self.driver, &self.profile, self.kind) {
             (AnyDriver::Clusters(driver), Some(profile), _) => {
                 driver.delete_profile(profile.clone()).map(to_any)
             }
@@ -72,7 +72,9 @@ impl DeletionTarget {
             }
             (AnyDriver::Clusters(driver), ..) => driver.delete_or_abort(name).map(to_any),
             (driver, ..) => driver.delete(name, self.document.as_ref())?,
-        })
+        };
+        // A front end prints the whole result, with the leftovers.
+        Ok(deletion.or_else(|error| crate::DeletedCluster::from_error(error).map(Into::into)))
     }
 }
 

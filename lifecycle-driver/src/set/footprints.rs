@@ -10,8 +10,8 @@ use super::schedule::{Footprint, Lock, Need};
 use crate::Unfinished;
 use crate::any::{AnyDriver, AnyPreview, Described};
 use crate::gate::Assessment;
+use crate::inventory::sent_constraints::least_sent_constraints;
 use crate::inventory::vm_hosts::is_vm_pool;
-use crate::preflight::constraints::least_sent_constraints;
 use crate::status::count;
 
 /// The machines that a pool gives up, of which `count` go if the back end chooses.
@@ -38,6 +38,10 @@ impl PlannedMember<'_> {
 
     fn is_gateway(self) -> bool {
         matches!(self.member.document.described, Described::Gateway(_))
+    }
+
+    pub(super) fn may_need_canary(self) -> bool {
+        !self.assessment.usage.moves_to.is_empty()
     }
 
     pub(super) fn is_cluster(self) -> bool {
@@ -140,6 +144,7 @@ impl PlannedMember<'_> {
         };
         if !self.is_gateway() {
             footprint.moves_to.clone_from(&usage.moves_to);
+            footprint.created_with.clone_from(&usage.created_with);
             footprint.unproven.clone_from(&usage.unproven);
         }
         if self.is_at_rest() {

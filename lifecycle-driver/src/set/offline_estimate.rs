@@ -18,7 +18,9 @@ pub fn estimate_offline(
     spare_machines: Option<u32>,
     options: ScheduleOptions,
 ) -> Option<RunEstimate> {
-    if options == ScheduleOptions::default() {
+    let is_plain = options == ScheduleOptions::default();
+    let mut moves = previews.iter().flatten().flat_map(list_profile_moves);
+    if is_plain && moves.nth(1).is_none() {
         return None;
     }
 
@@ -45,7 +47,8 @@ pub fn estimate_offline(
         free: equal_machines(spare_machines.map_or(enough, |spares| spares.min(enough))),
         ..Capacity::default()
     };
-    Some(RunEstimate::new(&footprints, options, &capacity))
+    let estimate = RunEstimate::new(&footprints, options, &capacity);
+    (!is_plain || !estimate.canaries.is_empty()).then_some(estimate)
 }
 
 fn any_machine_pool() -> PoolSpec {

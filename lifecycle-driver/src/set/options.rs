@@ -7,7 +7,7 @@ use lifecycle_core::Pct;
 
 use super::request::RunRequest;
 use super::saved_plans::SetPlan;
-use crate::PoolDriver;
+use crate::{PoolDriver, Risk};
 
 /// Options for previewing, applying and deleting a [`DocumentSet`](crate::DocumentSet).
 #[derive(Clone, Debug, Default, Setters)]
@@ -25,6 +25,8 @@ pub struct SetOptions {
     pub wait_for_approval: bool,
     /// Start although the plan of a cluster or gateway has a blocker that Palette can wait for.
     pub ignore_blockers: bool,
+    /// The harms that the run may do although it would refuse them. A saved plan remembers them.
+    pub allow: Vec<Risk>,
     /// Ignore the `maintenance_windows` of machine pools.
     pub ignore_windows: bool,
     /// Where to save the manifest that registers a new gateway. Default: `gateway-manifest.yaml`.
@@ -32,8 +34,7 @@ pub struct SetOptions {
     /// The maximum number of documents that run at once. A document starts only if the free machines and addresses
     /// cover the peaks of all running documents. Default: 1.
     pub concurrency: Option<u32>,
-    /// Start no document after a failure; those that have not started end with `NOT_STARTED`. The first cluster that
-    /// gets a profile version or pack value must succeed before the others with that change start. A cluster or machine
+    /// Start no document after a failure; those that have not started end with `NOT_STARTED`.  A cluster or machine
     /// pool fails after three successive failed attempts to add a node.
     pub fail_fast: bool,
     /// The driver for machine pools, such as one with hooks. Its `max_lost` limits only the machine pools.
@@ -50,6 +51,7 @@ impl SetOptions {
             approve_repave,
             wait_for_approval,
             ignore_blockers,
+            allow,
             ignore_windows,
             manifest,
             concurrency,
@@ -62,6 +64,7 @@ impl SetOptions {
             approve_repave,
             wait_for_approval,
             ignore_blockers,
+            allow,
             ignore_windows,
             manifest,
             concurrency,

@@ -1,6 +1,6 @@
 //! Writes the file of a saved plan, so that it never holds an outdated plan.
 
-use std::fs::{self, Permissions};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use sdk_transport::Error;
@@ -11,12 +11,10 @@ use super::saved_plans::{SetPlan, mark_fail_fast, text_is_saved_plan};
 use crate::document::read_file;
 use crate::stored_file::{self, Readers};
 
-/// The file that a plan is saved to.
+/// The file that a plan is saved to. Only its owner can read it, because its digests could confirm a guessed secret.
 #[derive(Debug)]
 pub struct PlanFile {
     path: PathBuf,
-    /// The permissions of the previous plan file.
-    permissions: Option<Permissions>,
 }
 
 impl PlanFile {
@@ -26,16 +24,13 @@ impl PlanFile {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file exists and is not a plan, because it may be
     /// the document.
     pub fn remove_previous_plan(path: &Path) -> Result<Self, Error> {
-        let mut output = Self {
+        let output = Self {
             path: path.to_owned(),
-            permissions: None,
         };
         let previous = path.metadata().ok().filter(|previous| previous.len() > 0);
-        let Some(previous) =
-            previous.filter(|metadata| metadata.is_dir() || stored_file::is_regular(path))
-        else {
+        if !previous.is_some_and(|metadata| metadata.is_dir() || stored_file::is_regular(path)) {
             return Ok(output);
-        };
+        }
 
         let (text, file) = read_file(path)?;
         if !text_is_saved_plan(&text) && !is_plan_without_documents(&text) {
@@ -48,7 +43,7 @@ impl PlanFile {
         path.canonicalize()
             .and_then(fs::remove_file)
             .map_err(failed)?;
-        output.permissions = Some(previous.permissions());
+
         Ok(output)
     }
 
@@ -76,13 +71,7 @@ impl PlanFile {
         };
         let text = text.map_err(|error| failed(error.to_string()))? + "\n";
 
-        let write = |readers| stored_file::replace(&self.path, text.as_bytes(), readers);
-        let written = match self.permissions {
-            Some(previous) => {
-                write(Readers::Owner).and_then(|()| fs::set_permissions(&self.path, previous))
-            }
-            None => write(Readers::Usual),
-        };
+        let written = stored_file::replace(&self.path, text.as_bytes(), Readers::Owner);
         written.map_err(|error| failed(error.to_string()))
     }
 }

@@ -105,7 +105,7 @@ impl PlannedSet {
         Some((index, Problem::from_error(&error).into_warning()))
     }
 
-    /// Estimates the time of a concurrent run. Returns `None` if the documents run one at a time, or cannot run.
+    /// Estimates the time of the run. Returns `None` if that is the sum of the documents' times, or they cannot run.
     pub async fn estimate(&self, options: ScheduleOptions) -> Option<RunEstimate> {
         let planned = self.planned_members()?;
         if planned.len() < 2
@@ -126,7 +126,8 @@ impl PlannedSet {
             Some(maas) => expected_erasure(maas).await,
             None => Erase::None,
         };
-        if options == ScheduleOptions::default() && erase == Erase::None {
+        let is_plain = options == ScheduleOptions::default() && erase == Erase::None;
+        if is_plain && !planned.iter().any(|planned| planned.may_need_canary()) {
             return None;
         }
 
@@ -149,7 +150,8 @@ impl PlannedSet {
             Some(mut surveyor) => surveyor.survey(&[]).await.unwrap_or_default(),
             None => Default::default(),
         };
-        Some(RunEstimate::new(&footprints, options, &capacity))
+        let estimate = RunEstimate::new(&footprints, options, &capacity);
+        (!is_plain || !estimate.canaries.is_empty()).then_some(estimate)
     }
 
     fn planned_members(&self) -> Option<Vec<PlannedMember<'_>>> {

@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::saved_plans::{SetPlan, read_single_plan};
 use super::schedule::ScheduleOptions;
 use crate::any::AnyDriver;
-use crate::{ApplyOptions, PoolDriver, optional_argument};
+use crate::{ApplyOptions, PoolDriver, Risk, optional_argument};
 
 /// What a call asks of a run. An option that is not set keeps the driver's setting.
 ///
@@ -37,6 +37,10 @@ pub struct RunRequest {
     #[serde(alias = "failFast")]
     pub(super) fail_fast: bool,
     pub(super) prune: bool,
+    pub(super) allow: Vec<Risk>,
+    /// Only `describe` reads this.
+    #[serde(alias = "showSecrets")]
+    pub(super) show_secrets: bool,
 
     // Only sets read these. The call for one document has them as its own arguments.
     pub(super) approve_repave: bool,
@@ -55,6 +59,8 @@ impl RunRequest {
             .with_limits(None, self.max_lost)
             .ignore_windows(self.ignore_windows)
             .prune(self.prune)
+            .show_secrets(self.show_secrets)
+            .allow(self.allow.iter().copied())
             .with_bootstrap_kubeconfig(self.bootstrap_kubeconfig.as_deref());
 
         let timeout = self.timeout_ms.map(Duration::from_millis);
@@ -91,6 +97,7 @@ impl RunRequest {
         let limits = driver.limits();
         self.max_lost = self.max_lost.or(limits.max_lost);
         self.fail_fast |= limits.fails_fast;
+        self.allow.extend(&limits.allowed);
         self
     }
 

@@ -86,7 +86,7 @@ pub struct SetPreview {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub fail_fast: bool,
-    /// The clusters that must succeed before others get the same change. Empty without `fail_fast`.
+    /// The clusters that must succeed before others get the same change.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(!default))]
     pub canaries: Vec<String>,

@@ -73,6 +73,14 @@ impl SetPlan {
         })
     }
 
+    /// Returns the risks that the saved plans for `name` allow.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allowed_risks(&self, name: &str) -> Vec<crate::Risk> {
+        let plans = self.plans.iter().filter(|plan| plan.name == name);
+        plans.flat_map(|plan| plan.allow.clone()).collect()
+    }
+
     /// Returns whether the run must stop at the first failure, because the plan was reviewed with a canary.
     #[doc(hidden)]
     #[must_use]

@@ -44,5 +44,17 @@ pub(super) fn stopped_error(name: &str, culprit: &str, verb: &str) -> Error {
     Error::refused(NOT_STARTED, message).with_hint(hint)
 }
 
+/// Returns the error of a cluster that did not get a change of its profiles, because that change has failed on `culprit`.
+pub(super) fn held_back_error(name: &str, culprit: &str) -> Error {
+    let message = format!(
+        "\"{name}\" was not applied, because \"{culprit}\" failed with the same profile change"
+    );
+    let hint = message![
+        "fix that error or omit that document, and repeat ",
+        Suggestion::Retry
+    ];
+    Error::refused(NOT_STARTED, message).with_hint(hint)
+}
+
 /// The error code of a document that was not started, because another document of its set was refused or has failed.
 pub const NOT_STARTED: &str = "NOT_STARTED";

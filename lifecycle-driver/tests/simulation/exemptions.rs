@@ -24,15 +24,13 @@ macro_rules! exemptions {
 
 exemptions! {
     DiskGivenUp: [KeptDisksSurvive],
-        "A disk is no longer protected after you remove it from `keep_disks` in the document. \
+        "A disk is no longer protected after you remove it from `keep_disks`. An update that would then wipe it needs \
+         `--allow data-loss`. \
          - A machine's disks are no longer protected after you release the machine yourself.";
     OwnShutdown: [Locked, Maintenance],
         "If palette-maas has powered a machine off, palette-maas may power that machine on again.";
     WithoutMaas: [Maintenance],
-        "With `--without-maas`, palette-maas cannot see that a machine is locked or in maintenance mode. \
-         - Neither can a gateway upgrade without MAAS credentials.";
-    HiddenMachine: [Maintenance],
-        "If MAAS hides a machine from your API key, palette-maas cannot see its lock, maintenance mode or guest VMs.";
+        "With `--without-maas`, palette-maas cannot see that a machine is locked or in maintenance mode.";
     UnknownCapacity: [FeasiblePlan],
         "A plan without MAAS assumes that enough machines are free.";
     ClientCall: [Maintenance, ReadBeforeWrite, UnknownMaas],
@@ -46,7 +44,8 @@ exemptions! {
     ForcedDrain: [Drained],
         "If the pool has `on_drain_deadline: force`, a node can lose power before its drain has finished.";
     NoKubeconfig: [Drained],
-        "If the command has no kubeconfig for the cluster, the node is not drained.";
+        "A command without a kubeconfig drains no node. It refuses to take down a machine that is recorded as a worker, \
+         unless you pass `--allow no-drain`.";
     FailedTestOrLostAddress: [BackOn],
         "A machine stays off after a failed hardware test, or if MAAS has given its IP address to another machine.";
     OffInMaintenance: [BackOn],

@@ -7,8 +7,9 @@ use std::path::Path;
 use lifecycle_core::Code;
 use lifecycle_driver::pools::CODES;
 use lifecycle_driver::{
-    APPROVAL_NEEDED, IN_MAINTENANCE, MAAS_NEEDED, NOT_STARTED, OTHER_REGION, PLAN_CHANGED,
-    RESERVED_MACHINE, TOO_MANY_LOST, VM_HOST_IN_USE, WARNING_CODES,
+    APPROVAL_NEEDED, DATA_LOSS, HIDDEN_MACHINE, IN_MAINTENANCE, LEFTOVERS, MAAS_NEEDED, NO_DRAIN,
+    NOT_STARTED, OTHER_REGION, PLAN_CHANGED, REPLACEMENT, RESERVED_MACHINE, TOO_MANY_LOST,
+    VM_HOST_IN_USE, WARNING_CODES,
 };
 use sdk_transport::ErrorKind;
 
@@ -19,6 +20,11 @@ const EXPLANATIONS_FILE: &str = "tools/generate/src/error_codes.txt";
 fn driver_codes() -> Vec<&'static str> {
     let mut codes = vec![
         APPROVAL_NEEDED,
+        DATA_LOSS,
+        HIDDEN_MACHINE,
+        LEFTOVERS,
+        NO_DRAIN,
+        REPLACEMENT,
         IN_MAINTENANCE,
         MAAS_NEEDED,
         NOT_STARTED,

@@ -22,6 +22,7 @@ use crate::commands::pools::{self, HookArgs};
 use crate::commands::service_machines::parse_timeout;
 use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::DocumentArgs;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::input::saved_plan::PlanFileArgs;
@@ -59,6 +60,8 @@ pub(crate) struct ApplyArguments {
     /// Approve replacing cluster or gateway nodes, and removing a worker pool that has nodes; `--yes` alone does not approve this
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
+    #[command(flatten)]
+    allow: AllowArgs,
     #[command(flatten)]
     schedule: ScheduleArgs,
     /// Also remove the settings and worker pools of a Palette cluster or gateway that no document has set
@@ -98,6 +101,7 @@ pub(crate) async fn run(
         dry_run.approve_repave = arguments.approve_repave;
         dry_run.max_lost = arguments.max_lost;
         dry_run.prune = arguments.prune;
+        dry_run.allow = arguments.allow;
         dry_run.schedule = arguments.schedule;
         dry_run.bootstrap = arguments.bootstrap;
         dry_run.ignore_windows = arguments.ignore_windows;
@@ -127,6 +131,7 @@ pub(crate) async fn apply_documents(
             .ignore_windows(arguments.ignore_windows)
             .ignore_validation(arguments.ignore_blockers)
             .prune(arguments.prune)
+            .allow(arguments.allow.risks())
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
         match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),

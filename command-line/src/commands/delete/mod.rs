@@ -19,6 +19,7 @@ use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::allowed_risks::AllowArgs;
 use crate::input::deletion_operands::RequestedDeletion;
 use crate::input::documents::FilenameArgs;
 use crate::input::saved_plan::{PlanFileArgs, PlanOutputArgs};
@@ -52,6 +53,8 @@ pub(crate) struct DeleteArguments {
     /// Show the plan without deleting anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
+    #[command(flatten)]
+    allow: AllowArgs,
     #[command(flatten)]
     plan: PlanFileArgs,
     #[command(flatten)]

@@ -271,6 +271,11 @@ impl DeleteArguments {
             (_, Some(DocumentKind::Profile)) => Kind::Profile,
             _ => Kind::Cluster,
         };
+        // The plans are made before a saved plan is bound, and need its consent too.
+        let remembered = self.plan.read(|plan| Ok(plan.allowed_risks(&name)))?;
+        let driver = driver
+            .allow(self.allow.risks())
+            .allow(remembered.unwrap_or_default());
         let resource = DeletionTarget {
             name,
             kind,

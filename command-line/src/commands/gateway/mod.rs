@@ -10,6 +10,7 @@ use std::path::Path;
 use lifecycle_driver::DeletionPreview;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::document::write;
+use lifecycle_driver::stored_file::Readers;
 use palette_client::Gateway;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
@@ -70,7 +71,10 @@ async fn delete_gateway(
         let prompt = format!("Delete gateway \"{name}\" and release its machines?");
         prompt_for_confirmation(&prompt).await?;
     }
-    let deleted = run_with_progress(invocation, driver.delete_gateway(name)).await?;
+    let deletion = driver
+        .delete_gateway(name)
+        .or_else(lifecycle_driver::DeletedCluster::from_error);
+    let deleted = run_with_progress(invocation, deletion).await?;
     invocation.output.print_value(name, &deleted)?;
     if deleted.leftovers.is_empty() {
         Ok(())
@@ -110,7 +114,12 @@ async fn run_init_wizard(invocation: &Invocation, file: &Path) -> Result<(), Exi
     let driver = invocation.resolve_api_config()?.palette_driver()?;
     log!("Press Enter to accept the default in brackets, or type `<` to go back.");
     let gateway = driver.gateway_wizard(prompt_for_wizard_answer).await?;
-    write_new_file(invocation, file, &format!("---\n{}", write(&gateway)?))?;
+    write_new_file(
+        invocation,
+        file,
+        &format!("---\n{}", write(&gateway)?),
+        Readers::Usual,
+    )?;
     log!(
         "To install the gateway, run `{}`.",
         command!("apply", file.to_string_lossy())

@@ -1,8 +1,8 @@
 //! `palette-maas gateway upgrade`: installs the available updates of a gateway.
 
 use clap::Args;
+use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::any::AnyPreview;
-use lifecycle_driver::{ApplyOptions, Driver};
 
 use super::resize::build_gateway_view;
 use crate::input::timeout::TimeoutArgs;
@@ -46,12 +46,7 @@ pub(super) async fn run(
         show_updates(invocation, &arguments, updates)?;
     }
 
-    let driver = config.palette_driver().unwrap_or_else(|error| {
-        // Released scripts run this command whatever their MAAS variables are.
-        log!("warning: cannot use MAAS: {}", error.message());
-        Driver::from_palette(palette)
-    });
-    let mut driver = arguments.wait.limit_palette(driver);
+    let mut driver = arguments.wait.limit_palette(config.palette_driver()?);
     let preview = AnyPreview::from(driver.preview_upgrade_gateway(name).await?);
     if has_updates {
         log_plan(&build_gateway_view(invocation, &driver, &preview)?);

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use lifecycle_driver::pools::{AdoptOptions, adoptable_machines};
+use lifecycle_driver::stored_file::Readers;
 use maas_client::Machine;
 use sdk_transport::text::one_line;
 use sdk_transport::{Error, ErrorKind, Report};
@@ -83,7 +84,7 @@ pub(super) async fn run(
             .map(|(pool, (group, machines))| render_pool(pool, group, machines, selection)),
     );
     validate_document_name(&text)?;
-    write_new_file(invocation, file, &text)?;
+    write_new_file(invocation, file, &text, Readers::Usual)?;
 
     let file = file.display().to_string();
     let file = if file == "-" {

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::stored_file;
+use lifecycle_driver::stored_file::Readers;
 use maas_client::{BootResource, BootResourceFilter, Subnet};
 use sdk_transport::{Error, Report};
 
@@ -98,7 +99,7 @@ pub(crate) async fn run(
     let text = render_template(template, &values);
     validate_document_name(&text)?;
 
-    write_new_file(invocation, &file, &text)?;
+    write_new_file(invocation, &file, &text, Readers::Usual)?;
     if file.as_os_str() != "-" {
         log!(
             "Wrote {}. Review it, then run `{}`.",
@@ -130,11 +131,12 @@ pub(crate) fn write_new_file(
     invocation: &Invocation,
     file: &Path,
     text: &str,
+    readers: Readers,
 ) -> Result<(), ExitReason> {
     if file.as_os_str() == "-" {
         return invocation.output.print_text(text);
     }
-    stored_file::create(file, text.as_bytes()).map_err(|error| {
+    stored_file::create(file, text.as_bytes(), readers).map_err(|error| {
         let shown = file.display();
         let error = match error.kind() {
             ErrorKind::AlreadyExists => Error::invalid_input(format!("{shown} already exists"))

@@ -12,8 +12,8 @@ use serde_json::{Map, Value, json};
 
 /// Fields of zones, resource pools, tags, images and networks.
 const REGION_FIELDS: &str = "\
-    active_discovery allow_dns allow_proxy architecture authoritative base_image cidr class_type comment \
-    definition description destination dhcp_on disabled_boot_architectures dns_servers end_ip external_dhcp fabric \
+    active_discovery allow_dns allow_proxy architecture authoritative base_image cidr class_type \
+    definition destination dhcp_on disabled_boot_architectures dns_servers end_ip external_dhcp fabric \
     fabric_id gateway_ip id is_default is_local is_superuser last_deployed managed metric mtu name platform \
     primary_rack rdns_mode relay_vlan resource_record_count resource_uri secondary_rack source space start_ip \
     subarches subnet subnets supported_platforms title ttl type user username vid vlan vlans";
@@ -23,13 +23,13 @@ const NODE_FIELDS: &str = "\
     __incomplete__ address_ttl agent_name bcaches bios_boot_method boot_disk boot_interface cache_sets \
     commissioning_status commissioning_status_name cpu_count cpu_speed cpu_test_status cpu_test_status_name \
     current_commissioning_result_id current_installation_result_id current_testing_result_id default_gateways \
-    disable_ipv4 distro_series domain enable_hw_sync enable_kernel_crash_dump ephemeral_deploy error_description \
+    disable_ipv4 distro_series domain enable_hw_sync enable_kernel_crash_dump ephemeral_deploy \
     fqdn hardware_info hardware_uuid hostname hwe_kernel interface_set interface_test_status \
     interface_test_status_name ip_addresses ipv4 ipv6 is_dpu last_sync link_id locked memory memory_test_status \
     memory_test_status_name min_hwe_kernel netboot network_test_status network_test_status_name next_sync \
     node_type node_type_name numanode_set osystem other_test_status other_test_status_name owner parent \
     physicalblockdevice_set pod pool power_state power_type raids service_set special_filesystems status \
-    status_action status_info status_message status_name storage storage_test_status storage_test_status_name \
+    status_action status_name storage storage_test_status storage_test_status_name \
     swap_size sync_interval system_id tag_names testing_status testing_status_name version virtualblockdevice_set \
     virtualmachine_id volume_groups zone";
 
@@ -44,6 +44,15 @@ const HARDWARE_FIELDS: &str = "\
     mount_point numa_node page_size params parents partition_table_type partitions path product serial size \
     sriov_max_vf storage_pool system_family system_product system_serial system_sku system_vendor system_version \
     tags total used_for used_size uuid vendor";
+
+/// Fields in which a user or a failed script can have written anything.
+const FREE_TEXT_FIELDS: [&str; 5] = [
+    "comment",
+    "description",
+    "error_description",
+    "status_info",
+    "status_message",
+];
 
 /// Kernel options that tune the hardware or the console. Others, such as `ds=` or `rd.luks.key=`, can hold credentials.
 const KERNEL_OPTIONS: &str = "\
@@ -72,6 +81,9 @@ pub(super) fn retain_allowed_fields(object: &mut Map<String, Value>) {
             "owner_data" | "workload_annotations" => {
                 let annotations = BTreeMap::deserialize(&*value).unwrap_or_default();
                 *value = json!(pools::snapshot_annotations(&annotations));
+            }
+            name if FREE_TEXT_FIELDS.contains(&name) => {
+                *value = value.as_str().map(pools::snapshot_text).into();
             }
             "kernel_opts" => filter_option_string_by_allowlist(value, " ", KERNEL_OPTIONS),
             "mount_options" => filter_option_string_by_allowlist(value, ",", MOUNT_OPTIONS),
@@ -131,7 +143,8 @@ mod tests {
         };
         let mut object = json!({
             "hostname": "node01",
-            "description": "see https://ada:hunter2@wiki.test/",
+            "description": "the BMC password is hunter2",
+            "title": "see https://ada:hunter2@wiki.test/",
             "later_field": "hunter2",
             "interface_set": [{"name": "eth0", "params": {"mtu": 9000, "psk": "hunter2"}}],
             "kernel_opts": "console=ttyS0 token=hunter2 quiet\nds=hunter2 x=\"a console=hunter2\"",

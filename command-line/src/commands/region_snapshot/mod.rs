@@ -10,6 +10,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use lifecycle_driver::pools;
+use lifecycle_driver::stored_file::Readers;
 use maas_client::{Client, MachineFilter};
 use sdk_transport::Error;
 use serde::Deserialize;
@@ -94,7 +95,7 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
         region = anonymize::anonymize(&region);
     }
 
-    write_new_file(invocation, &file, &region.write())?;
+    write_new_file(invocation, &file, &region.write(), Readers::Owner)?;
     let machines = if count == 1 { "machine" } else { "machines" };
     log!(
         "Saved {count} {machines}. To load the snapshot, run `palette-maas simulate --like {}`.",

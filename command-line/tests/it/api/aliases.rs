@@ -192,7 +192,7 @@ async fn lifecycle_aliases_deploy_power_release_and_test_machines() {
         ("maas machine deploy node03 --os jammy --wait", "Deployed\n"),
         ("maas machine deploy node06 jammy --wait", "Deployed\n"),
         (
-            "maas machine reboot node03",
+            "maas machine power-cycle node03",
             "node03: powered off, power-on requested\n",
         ),
         (

@@ -50,7 +50,7 @@ async fn events_and_logs_show_the_named_machine_or_cluster() {
 #[tokio::test(flavor = "multi_thread")]
 async fn power_calls_say_that_they_cut_the_power() {
     let (shell, _, worker) = start_with_cluster().await;
-    for command in ["reboot", "restart", "machine shutdown"] {
+    for command in ["power-cycle", "power-off"] {
         let help = shell.succeed(&format!("{command} --help")).await;
         assert!(help.contains("--machine"), "{help}");
 
@@ -65,6 +65,34 @@ async fn power_calls_say_that_they_cut_the_power() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn reboot_and_shutdown_are_graceful_or_refuse() {
+    let shell = Shell::start().await;
+    let (_, json, _) = run(shell.command("maas machines list --status ready -o json")).await;
+    let machines: Vec<serde_json::Value> = serde_json::from_str(&json).unwrap();
+    let ready = |power_type: &str| {
+        let machine = machines.iter().find(|it| it["power_type"] == power_type);
+        machine.unwrap()["hostname"].as_str().unwrap()
+    };
+    let (soft, hard) = (ready("ipmi"), ready("redfish"));
+    shell.succeed(&format!("deploy {soft} --wait")).await;
+    shell.succeed(&format!("deploy {hard} --wait")).await;
+
+    for command in ["reboot", "restart", "shutdown", "maas machine stop"] {
+        shell.testbed.history().clear();
+        let error = shell.fail(&format!("{command} {hard}")).await;
+        assert!(
+            error.contains("gracefully") && error.contains("power-"),
+            "{error}"
+        );
+
+        shell.succeed(&format!("{command} {soft}")).await;
+        let requests = shell.testbed.history().requests();
+        let mut writes = requests.iter().filter(|it| it.method == "POST");
+        assert!(writes.next().unwrap().body.contains("soft"), "{command}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn only_a_worker_is_restarted_by_name() {
     let (shell, control_plane, worker) = start_with_cluster().await;
     for command in ["service edge --reboot", "repair edge"] {
@@ -75,7 +103,7 @@ async fn only_a_worker_is_restarted_by_name() {
 
         let plan = shell
             .succeed(&format!(
-                "{command} --machine {worker} --shut-down true --dry-run"
+                "{command} --machine {worker} --shut-down true --allow replacement --dry-run"
             ))
             .await;
         assert!(

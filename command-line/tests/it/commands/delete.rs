@@ -147,7 +147,7 @@ async fn cluster_in_another_project_is_named_in_the_error() {
 
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
-async fn every_spelling_prompts_on_a_terminal_but_not_in_a_script() {
+async fn every_spelling_prompts_on_a_terminal_and_needs_yes_in_a_script() {
     use crate::support::run_in_terminal;
 
     let shell = Shell::start().await;
@@ -172,6 +172,8 @@ async fn every_spelling_prompts_on_a_terminal_but_not_in_a_script() {
             code == 1 && text.contains("Cancelled."),
             "{spelling}: {text}"
         );
+        let error = shell.fail(spelling).await;
+        assert!(error.contains("--yes"), "{spelling}: {error}");
     }
     let requests = shell.testbed.history().requests();
     assert!(requests.iter().all(|it| it.method != "DELETE"));
@@ -184,6 +186,6 @@ async fn every_spelling_prompts_on_a_terminal_but_not_in_a_script() {
         let (_, text) = run_in_terminal(shell.command(spelling), vec![("[y/N]", "n".into())]).await;
         assert!(text.contains("NOT_FOUND"), "{spelling}: {text}");
     }
-    shell.succeed("cluster delete edge").await;
+    shell.succeed("cluster delete edge --yes").await;
     shell.succeed("cluster wait-deleted edge").await;
 }

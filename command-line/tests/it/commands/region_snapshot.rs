@@ -5,6 +5,23 @@ use testbed::Testbed;
 
 use crate::support::{cli, cli_for, run};
 
+/// Returns the lines of a JSON list, except for the fields whose text a snapshot omits.
+fn without_free_text(json: &str) -> Vec<&str> {
+    let fields = [
+        "comment",
+        "description",
+        "error_description",
+        "status_message",
+        "status_info",
+    ];
+    let is_text = |line: &str| {
+        fields
+            .iter()
+            .any(|field| line.contains(&format!("\"{field}\":")))
+    };
+    json.lines().filter(|line| !is_text(line)).collect()
+}
+
 async fn start_from_snapshot(file: &std::path::Path) -> Testbed {
     let region = testbed::maas::SavedRegion::read(&std::fs::read(file).unwrap()).unwrap();
     Testbed::builder().like_saved(region).start().await.unwrap()
@@ -17,6 +34,12 @@ async fn simulator_started_from_a_snapshot_lists_the_same_objects_as_the_origina
     let save = ["twin", "save", "region.json"];
     let (code, _, err) = run(cli_for(&region, folder.path(), &save)).await;
     assert_eq!(code, 0, "{err}");
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt;
+        let file = std::fs::metadata(folder.path().join("region.json")).unwrap();
+        assert_eq!(file.permissions().mode() & 0o777, 0o600);
+    }
     let twin = start_from_snapshot(&folder.path().join("region.json")).await;
     for list in [
         "machines",
@@ -31,7 +54,7 @@ async fn simulator_started_from_a_snapshot_lists_the_same_objects_as_the_origina
         let original = run(cli_for(&region, folder.path(), &ask)).await.1;
         let simulated = run(cli_for(&twin, folder.path(), &ask)).await.1;
         assert!(
-            original == simulated && original.len() > 100,
+            without_free_text(&original) == without_free_text(&simulated) && original.len() > 100,
             "{list}: {simulated}"
         );
     }

@@ -28,17 +28,23 @@ async fn repair_restarts_a_machine_by_hostname() {
         .hostname;
     let starts = || region.machine_named(&name).unwrap().starts;
     let before = starts();
-    let (code, out, err) = palette_maas(&format!("repair {name} --dry-run")).await;
+    let (code, out, err) =
+        palette_maas(&format!("repair {name} --allow-power-cut --dry-run")).await;
     assert!(
         code == 0 && out.contains("repair requested  restart at "),
         "{out}{err}"
     );
-    let (code, _, err) = palette_maas(&format!("repair {name}")).await;
+    let (code, _, err) = palette_maas(&format!("repair {name} --allow-power-cut")).await;
     assert!(
         code != 0 && err.contains("--yes") && starts() == before,
         "{err}"
     );
-    let (code, out, err) = palette_maas(&format!("repair {name} --yes")).await;
+    let (code, _, err) = palette_maas(&format!("repair {name} --yes")).await;
+    assert!(
+        code != 0 && err.contains("--allow-power-cut") && starts() == before,
+        "{err}"
+    );
+    let (code, out, err) = palette_maas(&format!("repair {name} --allow-power-cut --yes")).await;
     assert!(
         code == 0 && out.contains(&name) && starts() == before + 1,
         "{out}{err}"

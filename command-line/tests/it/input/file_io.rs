@@ -81,7 +81,7 @@ async fn saved_plan_is_written_through_symlinks_and_to_redirected_stdout() {
     let permissions = fs::metadata(folder.join("plan.json"))
         .unwrap()
         .permissions();
-    assert_eq!(permissions.mode() & 0o777, 0o640);
+    assert_eq!(permissions.mode() & 0o777, 0o600);
 
     let mut redirected = plan("/dev/stdout");
     redirected.stdout(File::create(folder.join("log")).unwrap());

@@ -71,11 +71,11 @@ async fn every_mistyped_name_is_blamed_on_the_document() {
     let shell = Shell::start().await;
     let gateway = include_str!("../../../../examples/gateway.yaml")
         .replace(
-            "https://console.spectrocloud.com",
+            "https://palette.example.com",
             shell.testbed.palette_url().as_str(),
         )
         .replace(
-            "http://10.10.0.2:5240/MAAS",
+            "http://maas.example:5240/MAAS",
             shell.testbed.maas_url().as_str(),
         )
         .replace("no_proxy: [", "no_proxy: [127.0.0.1, ");

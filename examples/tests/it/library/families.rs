@@ -44,7 +44,7 @@ include!("client_types.rs");
 
 enums! {
     driver::CheckName, driver::CheckOutcome, driver::DocumentKind, driver::HolderKind, driver::ProfileAction,
-    driver::Purpose, driver::ResourceKind, driver::Unfinished, driver::WorkKind, driver::WorkState,
+    driver::Purpose, driver::ResourceKind, driver::Risk, driver::Unfinished, driver::WorkKind, driver::WorkState,
     lifecycle::Code, lifecycle::DeleteAction,
     lifecycle::Erase, lifecycle::ManagedBy, lifecycle::OnDrainDeadline, lifecycle::OnNoSpare, lifecycle::Pct,
     lifecycle::PoolRole, lifecycle::Role, lifecycle::Severity, lifecycle::State, lifecycle::Strategy,

@@ -439,6 +439,23 @@ impl Cluster {
             && self.pools.iter().any(is_growing_zone)
     }
 
+    /// Returns whether the pool at `at` is a zone whose update waits for another zone. Shrinking zones come last.
+    fn awaits_other_zone(&self, at: usize) -> bool {
+        let pool = &self.pools[at];
+        let whole = self.spec.pool(&pool.spec.id);
+        let is_in_turn =
+            whole.is_some_and(|whole| whole.updates_zones_in_turn(self.spec.managed_by));
+        let turn = |at: usize| (self.pools[at].had > self.pools[at].spec.size, at);
+        let is_earlier = |(other_at, other): (usize, &Pool)| {
+            other.spec.id == pool.spec.id
+                && other.is_updated
+                && !other.is_removed
+                && !other.is_settled()
+                && turn(other_at) < turn(at)
+        };
+        is_in_turn && pool.is_updated && self.pools.iter().enumerate().any(is_earlier)
+    }
+
     /// Returns the actions that the controllers take now.
     fn reconcile(
         &mut self,
@@ -458,7 +475,9 @@ impl Cluster {
         let mut rolling = 0;
         let mut actions = Vec::new();
         for at in 0..self.pools.len() {
-            if self.is_removal_deferred(&self.pools[at]) || self.awaits_moved_nodes(&self.pools[at])
+            if self.is_removal_deferred(&self.pools[at])
+                || self.awaits_moved_nodes(&self.pools[at])
+                || self.awaits_other_zone(at)
             {
                 continue;
             }

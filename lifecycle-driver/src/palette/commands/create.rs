@@ -124,6 +124,13 @@ impl CreationPlan {
             .cloud_account
             .as_ref()
             .map(|account| account.name.clone());
+        let resolved = palette
+            .profiles
+            .iter()
+            .flat_map(|profiles| &profiles.resolved);
+        assessed.usage.created_with = resolved
+            .map(crate::palette::plan::usage::name_version)
+            .collect();
         assessed.usage.new_cloud_account =
             account.filter(|name| palette.find_cloud_account(name).is_none());
         Ok(assessed)

@@ -9,11 +9,13 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use super::expressible::without_invalid_settings;
-use super::profile_export::{Overrides, export_profiles, omitted_manifests};
+
+use crate::document::masked_secrets::{mask, warn_of_masks};
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::collections::{fetch_namespaces, fetch_role_bindings};
 use crate::palette::observe::inventory::list_gateways;
+use crate::palette::observe::profile_export::{Overrides, export_profiles, omitted_manifests};
 use crate::palette::observe::profiles::fetch_attached_profiles;
 use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::settings::fetch_cluster_details;
@@ -72,31 +74,40 @@ pub(crate) async fn export_document(
     for profile in &profiles {
         warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
     }
-    // A mask keeps the override managed. Its omission would remove it.
-    let is_managed = |pool: &str, field: &str| {
-        stored
-            .managed
-            .iter()
-            .any(|record| record.contains(&format!("pools/{pool}/{field}")))
-    };
-    hide_overrides(&mut document, "has a credential", |pool, field, text| {
-        let has_credential = !pack_values::split_credentials(text).1.is_empty();
-        has_credential.then(|| is_managed(pool, field).then(|| MASK.to_owned()))
-    });
-    let overridden = document.workers.iter();
-    let overridden =
-        overridden.filter(|pool| pool.kubeadm_override.iter().any(|text| text != MASK));
-    warnings.extend(overridden.map(|pool| {
-        format!(
-            "the document includes `{KUBEADM_OVERRIDE}` of pool \"{}\"; check its commands and files for credentials",
-            pool.name
-        )
-    }));
+    if !context.shows_secrets {
+        hide_secrets(&mut document, &stored)?;
+    }
     for warning in [warnings, omitted_settings(&stored, context.clock.now())].concat() {
         warn(&warning);
     }
 
     Ok(without_invalid_settings(json!(document))?)
+}
+
+fn hide_secrets(document: &mut ClusterDocument, stored: &StoredCluster) -> Result<(), Error> {
+    // A mask keeps the override managed. Its omission would remove it.
+    let is_managed = |pool: &str, field: &str| {
+        let mut records = stored.managed.iter();
+        records.any(|record| record.contains(&format!("pools/{pool}/{field}")))
+    };
+    hide_overrides(document, "may have a credential", |pool, field, text| {
+        let looks_secret = !pack_values::split_credentials(text).1.is_empty()
+            || pack_values::has_secret_argument(text)
+            || !matches!(mask(&mut text.to_owned()), Ok(false));
+        looks_secret.then(|| is_managed(pool, field).then(|| MASK.to_owned()))
+    });
+
+    let mut has_masks = false;
+    if let Some(profile) = &mut document.cluster_profile {
+        has_masks |= mask(&mut profile.packs)? | mask(&mut profile.variables)?;
+    }
+    for profile in &mut document.addon_profiles {
+        has_masks |= mask(&mut profile.packs)? | mask(&mut profile.variables)?;
+    }
+    if has_masks {
+        warn_of_masks();
+    }
+    Ok(())
 }
 
 /// Adds the settings that Palette keeps if a document omits them. Returns warnings about unreadable ones, which are

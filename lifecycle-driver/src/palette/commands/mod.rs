@@ -8,7 +8,7 @@ pub(crate) mod follow;
 pub(crate) mod list;
 pub(crate) mod preflight;
 pub(crate) mod preview;
-pub(crate) mod profile_export;
+
 pub(crate) mod replace;
 pub(crate) mod scale;
 pub(crate) mod update;

@@ -2,14 +2,14 @@
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
-use lifecycle_core::{Code, ManagedBy, Subnet};
+use lifecycle_core::{Code, ManagedBy};
 use palette_client::{Pack, PackLayer};
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::DocumentRef;
 use crate::calendar::check_cluster;
 use crate::inventory::MaasInventory;
-use crate::inventory::reservations::check_reservations_for_creation;
+use crate::inventory::reservations::check_protected_for_creation;
 use crate::palette::context::Context;
 use crate::palette::counted;
 use crate::palette::observe::inventory::{
@@ -20,7 +20,7 @@ use crate::palette::optional_routes::not_reported;
 use crate::palette::plan::cloud_account::check_cloud_account;
 use crate::palette::plan::create_request::validate_new_cluster;
 use crate::palette::plan::diff::ChangeSet;
-use crate::palette::plan::maintenance::warn_if_maintenance_machines_allocatable;
+
 use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::duplicates::check_duplicate_packs;
@@ -103,12 +103,9 @@ pub(crate) async fn run_preflight_checks(
     }
 
     let maas = maas.as_ref().ok().and_then(Option::as_ref);
-    let subnets = maas
-        .and_then(|inventory| inventory.subnets.as_deref().ok())
-        .unwrap_or_default();
     match palette {
         Ok(inventory) => {
-            checks.extend(run_palette_checks(context, document, inventory, subnets).await);
+            checks.extend(run_palette_checks(context, document, inventory, maas).await);
         }
         Err(error) => {
             checks.extend(failed_palette_login_checks(error));
@@ -142,9 +139,9 @@ pub(crate) async fn run_preflight_checks(
         checks.extend([domain, image, placement]);
 
         let machines = check_machines(document, inventory, &context.policy, context.now_ms());
-        let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
-        let reserved = check_reservations_for_creation(&document.plan(), inventory);
-        let problems = [reserved, machines.problems, warnings].concat();
+
+        let reserved = check_protected_for_creation(&document.plan(), inventory, &context.policy);
+        let problems = [reserved, machines.problems].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
         let [domain, image, skipped, machines] = resources::skipped_maas_checks();
@@ -228,7 +225,7 @@ async fn run_palette_checks(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
-    subnets: &[Subnet],
+    maas: Option<&MaasInventory>,
 ) -> Vec<Check> {
     let mut checks = vec![
         Check::passed(CheckName::PaletteKey, format_palette_user(&inventory.user)),
@@ -246,7 +243,7 @@ async fn run_palette_checks(
         },
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
-        check_profiles(context, document, inventory, subnets),
+        check_profiles(context, document, inventory, maas),
         check_cluster_name(document, inventory),
         check_backup_location(document, inventory),
     ];
@@ -271,7 +268,7 @@ fn check_profiles(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
-    subnets: &[Subnet],
+    maas: Option<&MaasInventory>,
 ) -> Check {
     const NAME: CheckName = CheckName::ClusterProfile;
     let profiles = match &inventory.profiles {
@@ -297,11 +294,18 @@ fn check_profiles(
         problems.extend(comparison.problems);
         if !resolved.entry.is_addon() {
             problems.extend(image_mismatch_warning(document, packs));
+            let subnets = maas.and_then(|maas| maas.subnets.as_deref().ok());
+            // The ranges of an existing cluster cannot change.
+            let own = maas.filter(|_| matches!(inventory.cluster, Ok(None)));
+            let own = own
+                .map(|maas| maas.boot_subnets.clone())
+                .unwrap_or_default();
             problems.extend(check_range_overlaps(
                 document,
                 resolved,
                 &comparison.update,
-                subnets,
+                subnets.unwrap_or_default(),
+                &own,
             ));
         }
 

@@ -1,5 +1,7 @@
 //! Access to the workers of a cluster, for maintenance and repair.
 
+use std::collections::BTreeMap;
+
 use async_trait::async_trait;
 use jiff::SignedDuration;
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
@@ -23,12 +25,13 @@ use crate::remaining::{WorkKind, of_kind};
 /// Palette's health check replaces a node that is not ready for this many seconds, unless it is configured otherwise.
 const DEFAULT_HEALTH_TIMEOUT_S: u32 = 600;
 
-/// Returns the shortest time after which Palette's health check replaces an unreachable node, and a description of the
+/// Returns the time after which Palette's health check replaces an unreachable node, by pool, and a description of the
 /// check. A pool can override the cluster's settings.
 fn describe_auto_remediation<'a>(
     pools: impl Iterator<Item = &'a NodePool>,
     health: &MachineHealthConfig,
-) -> (Option<u32>, String) {
+) -> (BTreeMap<String, u32>, String) {
+    let mut timeouts_s = BTreeMap::new();
     let mut times = Vec::new();
     let mut counts = Vec::new();
     for pool in pools {
@@ -45,21 +48,25 @@ fn describe_auto_remediation<'a>(
         };
 
         let time = time.unwrap_or(&health.node_ready_timeout);
+        if !["0", "0%"].contains(&&*count) {
+            let parsed = time.parse::<SignedDuration>().ok();
+            let seconds = parsed.and_then(|time| u32::try_from(time.as_secs()).ok());
+            timeouts_s.insert(
+                pool.name.clone(),
+                seconds.unwrap_or(DEFAULT_HEALTH_TIMEOUT_S),
+            );
+        }
         times.push((&*pool.name, time.to_owned()));
         counts.push((&*pool.name, count));
     }
 
-    let durations = times.iter().filter_map(|(_, time)| time.parse().ok());
-    let shortest: Option<SignedDuration> = durations.min();
-    let shortest_s = shortest.and_then(|time| u32::try_from(time.as_secs()).ok());
-
     let description = format!(
         "Palette replaces nodes that are NotReady for {} (maxUnhealthy: {}); if a restart takes longer, first \
-         increase the timeout in the node pool's `health_check_configuration`",
+         increase the timeout in the pool's `health_check_override`",
         format_value_per_pool(&times),
         format_value_per_pool(&counts)
     );
-    (shortest_s, description)
+    (timeouts_s, description)
 }
 
 fn format_value_per_pool(values: &[(&str, String)]) -> String {
@@ -101,10 +108,15 @@ impl ClusterManager for Context {
         };
 
         let health = stored.settings.machine_health.as_ref();
-        let (timeout_s, warning) = health
+        let (timeouts_s, warning) = health
             .map(|health| describe_auto_remediation(workers, health))
             .unzip();
-        managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
+        let defaults = managed
+            .pools
+            .keys()
+            .map(|pool| (pool.clone(), DEFAULT_HEALTH_TIMEOUT_S));
+        managed.replacement_timeouts_s = timeouts_s.unwrap_or_else(|| defaults.collect());
+        managed.remediation_timeout_s = managed.replacement_timeouts_s.values().copied().min();
         managed.remediation_warning = warning;
 
         let state = status.state.unwrap_or_default();

@@ -11,7 +11,7 @@ use crate::palette::plan::proposal::{palette_requires_approval, repave_of};
 use crate::palette::store::cluster::{APPROVAL_ANNOTATION, cluster_to_status};
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, ReplacementTargets,
-    approval_not_saved_warning, describe_replacement,
+    approval_not_saved_warning, describe_replacement, limit_approval,
 };
 use crate::reconcile::Reporter;
 use crate::{APPROVAL_NEEDED, EventKind};
@@ -22,6 +22,8 @@ pub(crate) struct Approval {
     requested: Consent,
     replacement: ReplacementTargets,
     nodes: Vec<String>,
+    /// See [`ReplacementTargets::to_annotation`].
+    newest_node_ms: Option<lifecycle_core::Millis>,
 }
 
 impl Approval {
@@ -36,6 +38,7 @@ impl Approval {
             requested,
             replacement: diff.approval_targets(),
             nodes: diff.effect.replaced_nodes(),
+            newest_node_ms: diff.newest_approved_node_ms(),
         }
     }
 
@@ -51,6 +54,7 @@ impl Approval {
             requested: consent,
             replacement: ReplacementTargets::default(),
             nodes: Vec::new(),
+            newest_node_ms: None,
         }
     }
 
@@ -69,7 +73,11 @@ pub(crate) async fn recheck_approval_for_new_targets(
 ) -> Result<Option<Approval>, Error> {
     let replacement = diff.approval_targets();
     let known = approval.replacement.to_string();
-    if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
+    if replacement.is_empty() {
+        return Ok(None);
+    }
+    if replacement.is_approved_by(Some(&known)) {
+        limit_open_approval(context, diff).await;
         return Ok(None);
     }
 
@@ -83,6 +91,21 @@ pub(crate) async fn recheck_approval_for_new_targets(
     }
     report_and_save_approval(context, diff, &renewed, report).await;
     Ok(Some(renewed))
+}
+
+/// Gives a stored approval its end, once the last nodes that the change takes down exist. A later request tries again.
+async fn limit_open_approval(context: &Context, diff: &ClusterDiff) {
+    let stored = diff.stored.approved.as_deref().unwrap_or_default();
+    let waiting = &diff.changes.skipping_after;
+    let newest_ms = diff.newest_approved_node_ms();
+    if let Some(limited) = newest_ms.and_then(|ms| limit_approval(stored, ms, waiting)) {
+        let cluster = context.palette.cluster(diff.uid());
+        drop(
+            cluster
+                .set_own_annotation(APPROVAL_ANNOTATION, Some(&limited))
+                .await,
+        );
+    }
 }
 
 /// Reports the nodes to be replaced and saves the approval on the cluster, before any change.
@@ -110,7 +133,7 @@ pub(crate) async fn report_and_save_approval(
 }
 
 async fn save_approval(context: &Context, uid: &str, approval: &Approval) -> Result<(), Error> {
-    let annotation = approval.replacement.to_string();
+    let annotation = approval.replacement.to_annotation(approval.newest_node_ms);
     let cluster = context.palette.cluster(uid);
     cluster
         .set_own_annotation(APPROVAL_ANNOTATION, Some(&annotation))

@@ -41,6 +41,7 @@ pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation
     Operation::start(supervisor, |report| async move {
         run_gateway_deletion(&context, &name, &report).await
     })
+    .map(DeletedCluster::check_released)
 }
 
 pub(crate) async fn preview_gateway_deletion(

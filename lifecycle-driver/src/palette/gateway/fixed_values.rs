@@ -52,15 +52,14 @@ pub(super) async fn compare_fixed_values(
     };
     let fields = json!(document);
     for (pointer, (reason, remedy)) in FIXED_FIELDS {
-        let value = IgnoredValue::new(
-            pointer,
-            fields.pointer(pointer).unwrap_or(&Value::Null),
-            reason,
-            remedy,
-        );
+        let field = fields.pointer(pointer);
+        let value = IgnoredValue::new(pointer, field.unwrap_or(&Value::Null), reason, remedy);
         if warnings.iter().any(|warning| warning.path == pointer) {
-            values.ignored.push(value);
-        } else if fields.pointer(pointer).is_some() {
+            // An omitted field asks for nothing, so the warning is enough.
+            if field.is_some() || document.written_defaults.contains(pointer) {
+                values.ignored.push(value);
+            }
+        } else if field.is_some() {
             values.installed.push(value);
         }
     }

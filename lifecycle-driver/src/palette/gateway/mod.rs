@@ -43,6 +43,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
         let section = match pointer.split('/').nth(1) {
             Some("machines") => "/control_plane",
             Some("machine_management") => "/features",
+            Some("maas") => continue,
             _ => "",
         };
         written_defaults.insert(format!("{section}{pointer}"), value.clone());

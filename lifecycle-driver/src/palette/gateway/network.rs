@@ -183,12 +183,19 @@ pub(super) fn read_installed_proxy(stored: &StoredCluster) -> Option<Proxy> {
     })
 }
 
-/// Warns if an installed gateway does not have the document's proxy.
+/// Warns if an installed gateway does not have the document's proxy, or keeps that of an earlier document.
 pub(super) fn check_installed_proxy(
     document: &GatewayDocument,
     stored: &StoredCluster,
 ) -> Option<Problem> {
-    let proxy = document.proxy.as_ref()?;
+    let Some(proxy) = &document.proxy else {
+        let mut records = stored.managed.iter();
+        let was_set = records.any(|record| record.may_have_prefix("ignored/proxy/"));
+        let message = "the gateway keeps its proxy, which cannot be removed after the installation";
+        let hint = "restore `proxy`, or install a new gateway";
+        return (was_set && read_installed_proxy(stored).is_some())
+            .then(|| build_warning(Code::Unsupported, "/proxy", message.to_owned(), hint));
+    };
     // The stored URLs may contain credentials.
     let addresses = [&proxy.http_proxy, &proxy.https_proxy]
         .map(|url| url.rsplit("://").next().unwrap_or_default());

@@ -21,7 +21,8 @@ use crate::document::empty_value_errors;
 use crate::gate::masks::find_masks;
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
-use crate::inventory::reservations::check_reservations_for_creation;
+use crate::inventory::reservations::check_protected_for_creation;
+use crate::inventory::sent_constraints::machines_matching_sent_constraints;
 use crate::palette::commands::preflight::{failed_maas_login_checks, failed_palette_login_checks};
 use crate::palette::context::Context;
 use crate::palette::counted;
@@ -34,9 +35,7 @@ use crate::palette::store::cluster::build_warning;
 use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::palette::store::node_pool_spec::gib_to_gb;
 use crate::preflight::capacity::check_machines;
-use crate::preflight::constraints::{
-    excluded_machines_problem, machines_matching_sent_constraints,
-};
+use crate::preflight::constraints::excluded_machines_problem;
 use crate::preflight::ignored_fields::{refuse_ignored_values, replace_warnings};
 use crate::preflight::network::check_network;
 use crate::preflight::{is_ip_address_error_code, resources};
@@ -168,7 +167,7 @@ fn check_gateway_machines(
         .forecast
         .propose(|| predict_moves(&sent, &required, &[], machines));
 
-    let reserved = check_reservations_for_creation(&sent.plan(), inventory);
+    let reserved = check_protected_for_creation(&sent.plan(), inventory, &context.policy);
     let check = check_machines(cluster, inventory, &context.policy, context.now_ms());
     Check::new(
         check.name,

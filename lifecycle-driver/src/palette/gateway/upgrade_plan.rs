@@ -42,9 +42,7 @@ pub(crate) struct GatewayUpgrade {
 
 impl GatewayUpgrade {
     pub(crate) async fn observe(context: &Context, name: &str) -> Result<Self, Error> {
-        let mut context = context.for_tenant();
-        // A gateway upgrade needs only a Palette key, and no `without_maas`.
-        context.limits.accepts_unknown_maas = true;
+        let context = context.for_tenant();
         let mut upgrade = Self {
             gateway: context.palette.gateways().find(name).await?,
             context,

@@ -11,6 +11,7 @@ pub(crate) mod node_machines;
 pub(crate) mod nodes;
 pub(crate) mod pack_updates;
 pub(crate) mod placement;
+pub(crate) mod profile_export;
 pub(crate) mod profiles;
 pub(crate) mod project;
 mod quiet_machines;

@@ -18,13 +18,14 @@ use crate::palette::store::packs::same_normalized_values;
 use crate::palette::store::profile_values::changed_paths;
 use crate::palette::store::profiles::ObservedProfiles;
 use crate::palette::store::stored_forms::{StoredForm, StoredForms};
-use crate::plan::approval::ReplacementTargets;
+use crate::plan::approval::{ReplacementTargets, has_approval_ended, newest_node_ms};
 use crate::plan::diff::FieldDiff;
 use crate::plan::loss_limit::PoolSize;
 use crate::plan::settings::PlannedSettings;
 use crate::remaining::{RemainingWork, WorkKind};
 use crate::status::{Status, count};
 use crate::{Change, Edit, Problem};
+use lifecycle_core::Millis;
 
 pub(crate) struct ClusterDiff {
     /// The document, with the settings and pools that the cluster keeps.
@@ -118,10 +119,25 @@ impl ClusterDiff {
     }
 
     pub(crate) fn is_replacement_approved(&self, replacement: &ReplacementTargets) -> bool {
+        let Some(annotation) = self.stored.approved.as_deref() else {
+            return false;
+        };
+        let nodes = &self.status.nodes;
+        let has_outlived = self.stored.rollout.has_outlived(nodes);
         // A repave that appears after the approved change has ended is another client's.
-        let is_later_repave =
-            self.status.repave_pending && self.stored.rollout.has_outlived(&self.status.nodes);
-        !is_later_repave && replacement.is_approved_by(self.stored.approved.as_deref())
+        let is_later_repave = self.status.repave_pending && has_outlived;
+        let has_ended = has_approval_ended(annotation, nodes).unwrap_or(has_outlived);
+        !is_later_repave && !has_ended && replacement.is_approved_by(Some(annotation))
+    }
+
+    /// Returns the creation time of the newest node that the change takes down, unless it takes down later nodes too.
+    pub(crate) fn newest_approved_node_ms(&self) -> Option<Millis> {
+        // Palette removes a pool last, after it may have replaced that pool's nodes.
+        let removes_later =
+            self.effect.replaces_nodes() && self.effect.nodes_of_dropped_pools().next().is_some();
+        let is_open =
+            removes_later || !self.changes.replaced_twice.is_empty() || self.is_being_created();
+        newest_node_ms(&self.status.nodes).filter(|_| !is_open)
     }
 }
 

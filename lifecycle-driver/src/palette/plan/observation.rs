@@ -41,14 +41,14 @@ pub(super) struct ObservedCluster {
     pub(super) placements: Option<KnownPlacements>,
     pub(super) status: Status,
     pub(super) repave_reasons: Vec<RepaveReason>,
-    pub(super) in_maintenance: BTreeSet<String>,
+    pub(super) in_maintenance: Option<BTreeSet<String>>,
 }
 
 /// Empty if MAAS is unknown.
 #[derive(Clone, Default)]
 pub(super) struct ObservedRegion {
     pub(super) machines: Vec<Machine>,
-    pub(super) reserved: Vec<Machine>,
+    pub(super) tagged: Vec<Machine>,
     pub(super) has_hidden_reservations: bool,
     /// An error for each architecture for which MAAS lacks the document's `image`.
     pub(super) missing_image: Vec<Problem>,
@@ -221,12 +221,15 @@ async fn observe_region(
     inventory.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
     let machines = status.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
+    let guests = Guests::list_with_inventory(maas, &inventory, &system_ids).await?;
     Ok(ObservedRegion {
-        guests: Guests::list_with_inventory(maas, &inventory, &system_ids).await?,
-        has_hidden_reservations: !inventory.sees_all_machines,
+        guests: guests
+            .with_hidden_nodes(maas, &status.unknown_machines)
+            .await?,
+        has_hidden_reservations: inventory.has_hidden_reservations,
         missing_image: check_image(document, &inventory).problems,
         machines: inventory.machines?,
-        reserved: inventory.reserved,
+        tagged: inventory.tagged,
         subnets: inventory.subnets?,
     })
 }

@@ -5,8 +5,8 @@ use sdk_transport::Error;
 
 use super::estimate::{Rollout, add_remaining_work};
 use crate::gate::Proposal;
-use crate::inventory::reservations::check_reservations;
-use crate::inventory::visibility::sees_all_machines;
+use crate::inventory::reservations::check_protected;
+use crate::inventory::visibility::{may_hide_reserved_machines, sees_all_machines};
 use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::palette::context::Context;
 use crate::palette::observe::inventory::list_gateways;
@@ -27,11 +27,14 @@ pub(crate) async fn plan_pool_edit(
 ) -> Result<Plan, Error> {
     let (world, target, _) = observe_pool_edit(context, stored, edit).await?;
     // The paths would refer to a document.
-    let reserved = check_reservations(&target, &world.observed.machines).into_iter();
+    let reserved = check_protected(&target, &world.observed.machines, &context.policy).into_iter();
     proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
     if proposal.effect.allocates() {
-        let sees_all = context.maas.read(sees_all_machines).await?;
-        proposal.protections.has_hidden_reservations = sees_all == Some(false);
+        let spec = &target;
+        let is_hidden = context.maas.read(async |maas| {
+            Ok(!sees_all_machines(maas).await? && may_hide_reserved_machines(maas, spec).await?)
+        });
+        proposal.protections.has_hidden_reservations = is_hidden.await? == Some(true);
     }
 
     proposal.add_findings(unsent_constraint_errors(

@@ -14,7 +14,7 @@ use super::effects::Update;
 use super::gateway_pool::single_route_warning;
 use super::ignored_values::check_ignored_values;
 use super::image::{find_new_os_pack, judge_missing_image};
-use super::maintenance::warn_if_maintenance_machines_allocatable;
+
 use super::observation::{ObservedCluster, compare_settings, observe_cluster};
 use super::omitted::unknown_origin_warning;
 use super::placement::{Creation, check_new_placements};
@@ -28,7 +28,7 @@ use super::zones::missing_zones_warnings;
 use crate::gate::Protections;
 use crate::inventory::MaasInventory;
 use crate::inventory::region_erasure::expected_erasure;
-use crate::inventory::reservations::check_reservations;
+use crate::inventory::reservations::check_protected;
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
@@ -40,7 +40,7 @@ use crate::palette::store::gateway_cluster::{
     adapt_plan_to_gateway, adapt_problem_to_gateway, is_gateway_cluster,
 };
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
-use crate::palette::store::packs::{kubernetes_version, published_packs};
+use crate::palette::store::packs::{kubernetes_tag, published_packs};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank, is_override_path};
 use crate::plan::plan_update;
@@ -363,8 +363,8 @@ fn diff_cluster(
         .problems
         .extend(unknown_origin_warning(&changes.omissions));
     let named = document.cluster_profile.as_ref();
-    check_kubernetes_version(&mut changes, &stored, named, profile);
-    let version = profile.map(published_packs).and_then(kubernetes_version);
+    check_kubernetes_version(context, &mut changes, &stored, named, profile);
+    let version = profile.and_then(|profile| kubernetes_tag(published_packs(profile))?.1);
     let skew = version_skew_warnings(document, (&stored, &status), &changes, version);
     changes.problems.extend(skew);
     changes
@@ -393,7 +393,7 @@ fn diff_cluster(
     let guest_problem = region.guests.check_effect(&effect, scaled.vm_hosts);
     changes.problems.extend(guest_problem);
     let protections = Protections {
-        reservations: check_reservations(&target, &region.reserved),
+        reservations: check_protected(&target, &region.tagged, &context.policy),
         has_hidden_reservations: region.has_hidden_reservations,
         guests: region.guests,
         ..Protections::new(observed.in_maintenance, &status)
@@ -409,8 +409,7 @@ fn diff_cluster(
     });
     let (unsent_constraints, mut pool_warnings): (Vec<_>, Vec<_>) =
         unsent.into_iter().partition(Problem::is_error);
-    let allocatable = warn_if_maintenance_machines_allocatable(context, document, &region.machines);
-    pool_warnings.extend(allocatable);
+
     pool_warnings.retain(|problem| {
         let pool_name = problem.args.read(arg::POOL);
         changes.changed_pools().any(|pool| Some(pool) == pool_name)

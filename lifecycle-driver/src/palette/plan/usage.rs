@@ -20,6 +20,13 @@ use crate::plan::diff::diff_fields;
 use crate::plan::plan_update;
 use crate::status::canary::CANARY_WATCH_MS;
 
+pub(crate) fn name_version(resolved: &ResolvedProfile) -> String {
+    format!(
+        "{}:{}",
+        resolved.profile.metadata.name, resolved.profile.spec.version
+    )
+}
+
 pub(crate) fn describe_usage(diff: &ClusterDiff, unfinished: Option<Unfinished>) -> Usage {
     let mut usage = Usage::of_nodes(&diff.status.nodes, &diff.world.observed.machines);
     usage.peak_plan = plan_parallel_pools(diff).map(Box::new);
@@ -32,7 +39,7 @@ pub(crate) fn describe_usage(diff: &ClusterDiff, unfinished: Option<Unfinished>)
         .any(|pool| diff.changes.will_upgrade_pool(&pool.id));
     for resolved in &diff.profiles.resolved {
         let name = &resolved.profile.metadata.name;
-        let version = format!("{name}:{}", resolved.profile.spec.version);
+        let version = name_version(resolved);
         if !resolved.is_attached() {
             usage.moves_to.insert(version);
             continue;

@@ -82,7 +82,9 @@ pub(crate) fn version_skew_warnings(
     changes: &ChangeSet,
     desired: Option<Version>,
 ) -> Vec<Problem> {
-    let versions = stored.kubernetes_version().zip(desired);
+    let versions = crate::palette::store::packs::kubernetes_tag(stored.packs())
+        .and_then(|(_, running)| running)
+        .zip(desired);
     let Some((_, desired)) = versions.filter(|(running, desired)| desired.minor > running.minor)
     else {
         return Vec::new();

@@ -10,6 +10,7 @@ use super::desired::default_cloud_type;
 use super::file::{ProfileDocument, ProfileSelector};
 use super::stored::{PackContent, ProfileContent, ProfileVersions, StoredProfile};
 use super::variables::inexpressible_fields;
+use crate::document::masked_secrets::{has_mask, mask, unmask, warn_of_masks};
 use crate::document::pack_files::{as_inline_values, is_manifest_path};
 use crate::palette::context::Context;
 use crate::palette::store::profile_values::{derive_edits, to_preset};
@@ -56,6 +57,12 @@ pub(crate) async fn export_profile(
     document.description = Some(content.description).filter(|description| !description.is_empty());
 
     for pack in content.packs {
+        if has_masked_value(&pack.pack.values) {
+            warn(&format!(
+                "the document has {MASK} in place of the passwords of pack \"{}\"",
+                pack.pack.name
+            ));
+        }
         document
             .packs
             .push(export_pack(palette, pack, &registries).await?);
@@ -74,7 +81,29 @@ pub(crate) async fn export_profile(
         }
     }
 
+    if !context.shows_secrets && (mask(&mut document.packs)? | mask(&mut document.variables)?) {
+        warn_of_masks();
+    }
     Ok(document.into())
+}
+
+/// Gives the masks in a document the values of `current`, which is the version that the document edits or follows.
+pub(super) async fn unmask_document(
+    palette: &Client,
+    document: &mut spec::ProfileDocument,
+    current: &ProfileContent,
+) -> Result<(), Error> {
+    for pack in &mut document.packs {
+        if let Some(content) = current.pack(&pack.name).filter(|_| has_mask(pack)) {
+            let mut stored = export_pack(palette, content.clone(), &[]).await?;
+            stored.values = Some(as_inline_values(content.pack.values.clone()));
+            unmask(pack, &stored);
+        }
+    }
+    if has_mask(&document.variables) {
+        unmask(&mut document.variables, &current.definitions());
+    }
+    Ok(())
 }
 
 /// Warns about the settings for which a document has no field, and which `apply` takes from the previous version.
@@ -124,13 +153,6 @@ async fn export_pack(
             .iter()
             .find(|registry| registry.uid == pack.registry_uid)
             .map(|registry| registry.name.clone());
-    }
-
-    if has_masked_value(&pack.values) {
-        warn(&format!(
-            "the document has {MASK} in place of the passwords of pack \"{}\"",
-            pack.name
-        ));
     }
 
     let mut defaults = palette.default_pack_values(&pack.pack_uid).await?;

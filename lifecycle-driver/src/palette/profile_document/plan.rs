@@ -64,7 +64,7 @@ pub(crate) async fn plan_profile(
         return Err(problems_to_input_error(&problems));
     }
 
-    let document = file.with_inline_files()?;
+    let mut document = file.with_inline_files()?;
     let versions = ProfileVersions::fetch(context, &file.into()).await?;
     let stored = versions.find(|version| version == document.version).await?;
     let published = stored.as_ref().filter(|stored| stored.is_published());
@@ -78,6 +78,12 @@ pub(crate) async fn plan_profile(
     let nothing = ProfileContent::default();
     let current = compared.map_or(&nothing, |compared| &compared.content);
 
+    Box::pin(super::describe::unmask_document(
+        &context.palette,
+        &mut document,
+        current,
+    ))
+    .await?;
     let desired = build_content(&context, &document, current, &mut problems).await?;
     let mut diff = ContentDiff::default();
     if !problems.iter().any(Problem::is_error) {

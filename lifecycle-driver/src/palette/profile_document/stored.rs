@@ -44,6 +44,7 @@ pub(super) struct ProfileContent {
     pub(super) variables: Vec<ProfileVariable>,
 }
 
+#[derive(Clone)]
 pub(super) struct PackContent {
     pub(super) pack: Pack,
     pub(super) manifests: Vec<PackManifest>,

@@ -123,6 +123,15 @@ pub(crate) fn kubernetes_version<'p>(packs: impl IntoIterator<Item = &'p Pack>) 
     pack.version.parse().ok().or_else(|| pack.tag.parse().ok())
 }
 
+/// Returns the version of the Kubernetes pack as Palette spells it, and its numbers if they can be read.
+pub(crate) fn kubernetes_tag<'p>(
+    packs: impl IntoIterator<Item = &'p Pack>,
+) -> Option<(&'p str, Option<Version>)> {
+    let pack = find_pack_by_layer(packs, &PackLayer::Kubernetes)?;
+    let version = Version::from_tag(&pack.version).or_else(|| Version::from_tag(&pack.tag));
+    Some((pack.resolved_version(), version))
+}
+
 /// Returns the document's override for a pack, or else the pack's values in the profile.
 pub(crate) fn desired_pack_values<'a>(
     pack: &'a Pack,

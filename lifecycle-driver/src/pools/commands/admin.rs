@@ -18,15 +18,14 @@ use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::observe::machine_names::{find_machine, find_machines};
 use crate::pools::observe::members::{read_members_and_log_other_owners, read_snapshot};
 use crate::pools::plan::exclusions::EXCLUSION_MS;
+use crate::pools::store::annotations::MAINTENANCE_COMMENT;
+use crate::pools::store::delete_tag_if_unused;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::check_unlocked;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::transitions;
 use crate::pools::store::{annotate_machines, list_members, remove_from_tag, update_tag};
 
-/// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work. Every release
-/// compares this exact text, so it must not be reworded.
-const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
 /// The types of the MAAS events that contain the reason why a machine is Broken.
 const MARKED_BROKEN_EVENTS: [&str; 2] = ["User marking node broken", "Marking node broken"];
 /// The agent name under which a free machine is allocated until it is marked broken.
@@ -153,10 +152,8 @@ pub(crate) async fn end_maintenance(
     if !found.is_empty() {
         let ids = found.iter().map(|machine| machine.system_id.clone());
         remove_from_tag(ctx, tag, ids.collect()).await?;
-        let tags = ctx.maas.tags();
-        let is_own_tag = tags.get(tag).await?.comment == MAINTENANCE_COMMENT;
-        if is_own_tag && tags.machines(tag).await?.complete()?.is_empty() {
-            tags.delete(tag).await?;
+        if ctx.maas.tags().get(tag).await?.comment == MAINTENANCE_COMMENT {
+            delete_tag_if_unused(ctx, tag).await?;
         }
     }
 

@@ -5,7 +5,7 @@ use std::fmt;
 use call_definitions::data;
 use lifecycle_core::{Erase, duration_text};
 use sdk_transport::warning::warn;
-use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
+use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
 use super::preflight::unlisted_pools_error;
@@ -29,11 +29,13 @@ use crate::pools::execute::protection::tags::delete_pool_tags;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::harms::{WorkerAccess, undrained_workers_harm};
 use crate::pools::plan::history::Horizon;
 use crate::pools::plan::input::build_planning_input;
 use crate::pools::plan::saved_plan::{SavedPlanDrift, effect_on_members, propose};
 use crate::pools::store::annotations::erase_name;
 use crate::pools::store::lease::DELETION_FINGERPRINT;
+use crate::pools::store::member::Member;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::reconcile::Reporter;
 use crate::{DeletionPreview, Problem, Purpose as PlanPurpose};
@@ -102,12 +104,13 @@ pub(crate) async fn preview_delete(
         || Settings::without_document(name),
         |file| Settings::from_document(file),
     );
-    let mut proposal = propose_deletion(ctx, &snapshot, &settings).await?;
-
     let with_kubeconfig = file.filter(|file| file.document.kubernetes.is_some());
-    if with_kubeconfig.is_none() {
-        warn_about_undrained_workers(&snapshot);
-    }
+    let access = if with_kubeconfig.is_some() {
+        WorkerAccess::Kubeconfig
+    } else {
+        WorkerAccess::Missing
+    };
+    let mut proposal = propose_deletion(ctx, &snapshot, &settings, access).await?;
 
     if let Some(file) = with_kubeconfig
         && !matches!(proposal.progress, Progress::Cleanup)
@@ -115,30 +118,30 @@ pub(crate) async fn preview_delete(
     {
         let file = zero_pool_sizes(file);
         let drains = assess_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
-        proposal.blockers.extend(drains.await?.preview.blockers);
+        let drains = drains.await.map_err(explain_unreachable_cluster)?;
+        proposal.blockers.extend(drains.preview.blockers);
     }
     Ok(DeletionPreview::with_erasure(proposal, Some(&ctx.maas)).await)
 }
 
-fn warn_about_undrained_workers(snapshot: &Snapshot) {
-    let workers: Vec<&str> = snapshot
-        .member_machines()
-        .filter(|machine| machine.is_worker)
-        .map(|machine| machine.hostname.as_str())
-        .collect();
-    if !workers.is_empty() {
-        warn(&format!(
-            "these Kubernetes workers will be released without a drain: {}; to drain them first, delete the pools \
-             through the document that has their `kubernetes` section",
-            workers.join(", ")
-        ));
+fn explain_unreachable_cluster(error: Error) -> Error {
+    let is_kubernetes = error
+        .operation()
+        .is_some_and(|name| name.starts_with("kubernetes."));
+    if !is_kubernetes || error.kind() != ErrorKind::Connect {
+        return error;
     }
+    error.with_hint(message![
+        "check the kubeconfig; if the cluster no longer exists, delete the pools by name, and pass ",
+        Suggestion::Allow("no_drain")
+    ])
 }
 
 async fn propose_deletion(
     ctx: &Context,
     snapshot: &Snapshot,
     settings: &Settings,
+    access: WorkerAccess,
 ) -> Result<Proposal, Error> {
     for warning in snapshot.lost_owner_warnings() {
         warn(&warning.to_string());
@@ -180,6 +183,9 @@ async fn propose_deletion(
     } else if proposal.review(&ctx.limits).is_feasible() {
         proposal.blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
     }
+
+    let harm = undrained_workers_harm(access, snapshot.member_machines(), "released");
+    proposal.add_harms(Vec::from_iter(harm), &ctx.limits);
     Ok(proposal)
 }
 
@@ -210,6 +216,21 @@ async fn protection_blockers(
             .of(member, member.pool_name())
             .forbids_erasing(member)
     });
+    let is_to_be_erased = |member: &&Member| {
+        let protection = state.observer.protections.of(member, member.pool_name());
+        let erase = settings.erase_of(member.pool_name()).unwrap_or(Erase::None);
+        erase != Erase::None
+            && !protection.keep_disks.is_empty()
+            && protection.forbids_erasing(member)
+    };
+    if let Some(machine) = snapshot.member_machines().find(is_to_be_erased) {
+        let message = format!(
+            "cannot erase the machines of pool \"{}\", which keeps disks",
+            machine.pool_name()
+        );
+        let hint = "to erase them, apply this document first; to keep the disks, remove `erase`";
+        return Ok(vec![Problem::error("E_UNSUPPORTED", message).hint(hint)]);
+    }
     if let Some(machine) = keeping
         && region_erases_disks(ctx).await?
     {
@@ -300,13 +321,17 @@ async fn admit_deletion(
     report: &Reporter,
 ) -> Result<Option<(Vec<String>, Admission)>, Error> {
     let settings = &desired.protection;
-    let proposal = propose_deletion(ctx, snapshot, settings).await?;
+    let proposal = propose_deletion(ctx, snapshot, settings, WorkerAccess::from(desired)).await?;
+    let accepted: Vec<Problem> = proposal.accepted_harms().collect();
     let proposal = with_erasure_if_planned(proposal, Some(&ctx.maas), &ctx.limits).await;
     let admission = match proposal.admit_to_finish(&ctx.limits) {
         Ok(admission) => admission,
         Err(error) => return Err(give_up_after_recovery(error, ctx, desired, &[], report).await),
     };
 
+    accepted
+        .into_iter()
+        .for_each(|warning| report.warn(warning));
     match snapshot.member_hostnames_or_error() {
         Err(_) if delete_pool_tags(ctx, settings, report).await? => Ok(None),
         members => Ok(Some((members?, admission))),
@@ -333,7 +358,7 @@ async fn drain_and_release(
     ];
     let applied = match run_apply(ctx, file, &Purpose::Delete, report).await {
         Err(error) if error.code() == STUCK => return Err(error.with_hint(hint)),
-        applied => applied?,
+        applied => applied.map_err(explain_unreachable_cluster)?,
     };
 
     if let Some(stuck) = applied.look.repairs.first() {

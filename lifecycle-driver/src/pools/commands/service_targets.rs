@@ -197,6 +197,15 @@ impl ServiceTargets {
         self
     }
 
+    /// Adds to the risks that plans and operations may take. See [`PoolDriver::allow`](crate::PoolDriver::allow).
+    #[must_use]
+    pub fn allow(mut self, risks: impl IntoIterator<Item = crate::Risk>) -> Self {
+        if let Access::Connected(targets) = &mut self.access {
+            targets.ctx.limits.allowed.extend(risks);
+        }
+        self
+    }
+
     fn for_command(&self) -> Result<Targets, Error> {
         match &self.access {
             Access::Connected(targets) => Ok(Targets {

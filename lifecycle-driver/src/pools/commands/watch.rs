@@ -240,8 +240,8 @@ impl ContinuousReconciler<'_> {
         Ok(desired)
     }
 
-    /// A new document is rejected as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
-    /// yet, are limited by [`ReleaseLimiter`](crate::pools::plan::release_limit::ReleaseLimiter) alone.
+    /// A new document is rejected as a whole if its plan exceeds `max_lost`. Scaling, and a document that is refused or cannot
+    /// be planned yet, are limited by [`ReleaseLimiter`](crate::pools::plan::release_limit::ReleaseLimiter) alone.
     fn must_check_limit(&self, file: &PoolsDocument, desired: &DesiredState) -> bool {
         let limit = self.ctx.limits.effective_max_lost(file.document.max_lost);
         let is_checked = self.within_limit.as_ref() == Some(&desired.fingerprint);

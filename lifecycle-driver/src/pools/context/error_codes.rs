@@ -14,6 +14,7 @@ pub(crate) const MOUNT_LOST: &str = "W_MOUNT_LOST";
 pub(crate) const NODE_UNUSABLE: &str = "W_NODE_UNUSABLE";
 pub(crate) const NOTHING_SELECTED: &str = "W_NOTHING_SELECTED";
 pub(crate) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
+pub(crate) const NOT_DRAINED: &str = "W_NOT_DRAINED";
 pub(crate) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
 pub(crate) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
 pub(crate) const OTHER_CLUSTER: &str = "E_OTHER_CLUSTER";
@@ -130,6 +131,10 @@ pub const CODES: &[(&str, &str)] = &[
     (
         FENCE_INCOMPLETE,
         "The node of a failed machine could not be fenced, or some of its pods or volumes did not leave it.",
+    ),
+    (
+        NOT_DRAINED,
+        "A Kubernetes worker is released or restarted without a drain, which you have allowed.",
     ),
     (
         PODS_END,

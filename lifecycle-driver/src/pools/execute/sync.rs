@@ -178,7 +178,7 @@ impl Sync<'_> {
             for warning in removal_warnings(protections, snapshot).into_values() {
                 state.reported.warn(warning, report);
             }
-            changed = save_protections(protections, ctx, snapshot).await?;
+            changed = save_protections(protections, ctx, desired, snapshot).await?;
             if !desired.purpose.is_repair() && !state.drift.was_refused_at_start() {
                 changed.extend(restore_member_records(ctx, snapshot, document).await?);
             }

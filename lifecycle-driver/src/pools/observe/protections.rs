@@ -6,6 +6,7 @@ use lifecycle_core::{ClusterSpec, Millis, PoolSpec};
 use maas_client::{HiddenDisks, NodeStatus};
 use sdk_transport::Error;
 
+use super::nodes::local_volumes::{LocalVolume, LocalVolumes, list_local_volumes};
 use super::revision::has_desired_revision;
 use super::snapshot::Snapshot;
 use crate::plan::pointer::escape_pointer;
@@ -24,6 +25,7 @@ use crate::pools::store::protection::erasure::Erasure;
 use crate::pools::store::protection::obstacles::list_vm_hosts;
 
 const VM_HOSTS_TTL_MS: Millis = 300_000;
+
 #[derive(Default)]
 pub(crate) struct Protections {
     pub(crate) settings: Settings,
@@ -35,10 +37,11 @@ pub(crate) struct Protections {
     vm_hosts: Option<(Millis, BTreeSet<String>)>,
     /// The warning for a user who may not list the VM hosts.
     pub(crate) unknown_vm_hosts: Option<crate::Problem>,
+    local_volumes: LocalVolumes,
 }
 
 impl Protections {
-    /// Reads the disk lists and, if a member may have to leave, the VM hosts. Makes no writes.
+    /// Reads the disk lists and, if a member may have to leave, the VM hosts and local volumes. Makes no writes.
     pub(crate) async fn observe(
         &mut self,
         ctx: &Context,
@@ -67,17 +70,31 @@ impl Protections {
             Erasure::default()
         };
 
-        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;
-        if spec
+        if !spec
             .pools()
             .any(|pool| may_release_member(pool, desired, snapshot))
-            && self.vm_hosts.as_ref().is_none_or(is_stale)
         {
+            return Ok(());
+        }
+
+        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;
+        if self.vm_hosts.as_ref().is_none_or(is_stale) {
             let hosts = list_vm_hosts(ctx).await?;
             self.vm_hosts = Some((snapshot.at_ms, hosts.system_ids));
             self.unknown_vm_hosts = hosts.skipped_check;
         }
+        // A pod can claim a volume until its node is cordoned, so no earlier list is good enough.
+        if let Some(workers) = &snapshot.workers
+            && !desired.purpose.is_repair()
+        {
+            self.local_volumes = list_local_volumes(workers).await?;
+        }
         Ok(())
+    }
+
+    pub(crate) fn local_volumes_of(&self, machine: &Member) -> impl Iterator<Item = &LocalVolume> {
+        let volumes = self.local_volumes.get(&machine.system_id);
+        volumes.into_iter().flatten()
     }
 
     /// Reads the disk lists of the pools that protect a member, or did so before.
@@ -185,7 +202,11 @@ impl Protections {
     }
 }
 
-fn may_release_member(pool: &PoolSpec, desired: &DesiredState, snapshot: &Snapshot) -> bool {
+pub(crate) fn may_release_member(
+    pool: &PoolSpec,
+    desired: &DesiredState,
+    snapshot: &Snapshot,
+) -> bool {
     let is_in_zone = |member: &Member| {
         pool.azs.is_empty()
             || member

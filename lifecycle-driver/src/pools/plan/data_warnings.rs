@@ -32,24 +32,59 @@ pub(crate) enum Fate {
     Released,
 }
 
-/// Describes the data that the machine's next release puts at risk.
+/// Data that a machine's next release may lose.
+pub(crate) struct DataAtRisk {
+    pub(crate) warning: Problem,
+    /// Whether MAAS shows a mounted filesystem. Otherwise the disk may be blank.
+    pub(crate) is_certain: bool,
+    /// The pointer to the field that the warning concerns, below its pool.
+    pub(crate) field: &'static str,
+}
+
+impl DataAtRisk {
+    const fn on_kept_disk(warning: Problem, is_certain: bool) -> Self {
+        Self {
+            warning,
+            is_certain,
+            field: "/keep_disks",
+        }
+    }
+
+    fn on_devices(warning: Problem, devices: &[&BlockDevice]) -> Self {
+        let is_certain = devices.iter().any(|device| has_data_path(device));
+        Self {
+            warning,
+            is_certain,
+            field: "",
+        }
+    }
+}
+
+/// Describes the data that the machine's next release puts at risk. `user_data` is that of its pool.
 ///
 /// MAAS lists a kept disk only until that release, and only an adopted machine can have data that its pool has never
-/// been told about. So each warning appears for one update at most.
-pub(crate) fn data_warnings(machine: &Member, protection: &Protection, fate: Fate) -> Vec<Problem> {
+/// been told about. So each finding appears for one update at most.
+pub(crate) fn find_data_at_risk(
+    machine: &Member,
+    protection: &Protection,
+    fate: Fate,
+    user_data: &str,
+) -> Vec<DataAtRisk> {
     let Ok(selection) = protection.identify_disks(machine) else {
         return Vec::new();
     };
-    let mut warnings = Vec::new();
+    let mut found = Vec::new();
     if fate == Fate::Redeployed {
-        warnings.extend(lost_mount_warning(machine, &selection));
-        warnings.extend(assumed_disks_warning(machine, &selection));
+        let lost_mount = lost_mount_warning(machine, &selection, user_data);
+        found.extend(lost_mount.map(|warning| DataAtRisk::on_kept_disk(warning, true)));
+        let assumed = assumed_disks_warning(machine, &selection);
+        found.extend(assumed.map(|warning| DataAtRisk::on_kept_disk(warning, false)));
     }
     if machine.adopted.is_set() {
-        warnings.extend(unkept_disks_warning(machine, &selection));
-        warnings.extend(unkeepable_data_warning(machine));
+        found.extend(find_unkept_disks(machine, &selection));
+        found.extend(find_unkeepable_data(machine));
     }
-    warnings
+    found
 }
 
 /// Warns about an obstacle that no planned release has met yet.
@@ -111,13 +146,40 @@ fn describe_devices<'a>(devices: impl Iterator<Item = &'a BlockDevice>) -> Optio
     (!devices.is_empty()).then(|| devices.join(", "))
 }
 
-/// Hiding a disk deletes its filesystems from MAAS too, so the next installation does not mount them.
-fn lost_mount_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
-    let mounted = selection
-        .listed
+fn has_data_path(device: &BlockDevice) -> bool {
+    mount_points(device).any(|path| !is_system_path(path))
+}
+
+fn is_component(filesystem: &Filesystem) -> bool {
+    COMPONENT_TYPES
         .iter()
-        .filter(|disk| mount_points(disk).next().is_some());
-    let disks = describe_devices(mounted)?;
+        .any(|kind| filesystem.fstype.starts_with(kind))
+}
+
+/// Returns whether `user_data` has the mount point as a whole path, or the filesystem's UUID.
+fn mentions_mount(user_data: &str, filesystem: &Filesystem) -> bool {
+    let is_separator = |letter: char| !letter.is_alphanumeric() && !"/._-".contains(letter);
+    let mut words = user_data
+        .split(is_separator)
+        .map(|word| word.trim_end_matches('/'));
+    let path = filesystem.mount_point.as_deref().unwrap_or_default();
+    let uuid = filesystem.uuid.as_deref().filter(|uuid| !uuid.is_empty());
+    words.any(|word| word == path.trim_end_matches('/'))
+        || uuid.is_some_and(|uuid| user_data.contains(uuid))
+}
+
+/// Hiding a disk deletes its filesystems from MAAS too, so the next installation does not mount them.
+fn lost_mount_warning(
+    machine: &Member,
+    selection: &DiskSelection,
+    user_data: &str,
+) -> Option<Problem> {
+    let is_lost = |filesystem: &Filesystem| {
+        let path = filesystem.mount_point.as_deref().unwrap_or_default();
+        path.starts_with('/') && !mentions_mount(user_data, filesystem)
+    };
+    let listed = selection.listed.iter();
+    let disks = describe_devices(listed.filter(|disk| filesystems(disk).any(is_lost)))?;
     let reason = format!("an update keeps the data on {disks}, but no longer mounts it");
     let hint = "mount the filesystem by its UUID or label with `mounts` in the pool's `user_data`";
     Some(machine_warning(MOUNT_LOST, machine, &reason).hint(hint))
@@ -138,45 +200,37 @@ fn assumed_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<
     Some(warning.hint("if `keep_disks` has a typo, correct it before you apply"))
 }
 
-fn unkept_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
-    let is_component = |filesystem: &Filesystem| {
-        COMPONENT_TYPES
-            .iter()
-            .any(|kind| filesystem.fstype.starts_with(kind))
-    };
+fn find_unkept_disks(machine: &Member, selection: &DiskSelection) -> Option<DataAtRisk> {
     let disks = machine.physicalblockdevice_set.iter().filter(|disk| {
         selection.list.others.contains(&disk.id)
             && !holds_system(machine, disk)
             && !filesystems(disk).any(is_component)
     });
+    let disks: Vec<_> = disks.collect();
     let reason = format!(
         "an update does not keep the data on {}",
-        describe_devices(disks)?
+        describe_devices(disks.iter().copied())?
     );
     let hint = "to keep it, set `same_machine: true` and `rolling_update: contract_first`, and list the disks in `keep_disks`";
-    Some(machine_warning(DATA_NOT_KEPT, machine, &reason).hint(hint))
+    let warning = machine_warning(DATA_NOT_KEPT, machine, &reason).hint(hint);
+    Some(DataAtRisk::on_devices(warning, &disks))
 }
 
 /// Warns about data on the devices that every deployment recreates: RAIDs, logical volumes and the system disk.
-fn unkeepable_data_warning(machine: &Member) -> Option<Problem> {
-    let has_data_path =
-        |device: &BlockDevice| mount_points(device).any(|path| !is_system_path(path));
-    let is_component = |filesystem: &Filesystem| {
-        COMPONENT_TYPES
-            .iter()
-            .any(|kind| filesystem.fstype.starts_with(kind))
-    };
+fn find_unkeepable_data(machine: &Member) -> Option<DataAtRisk> {
     let virtual_devices = machine.virtualblockdevice_set.iter().filter(|device| {
         has_data_path(device)
             || !holds_system(machine, device) && !filesystems(device).any(is_component)
     });
     let disks = machine.physicalblockdevice_set.iter();
     let system_disks = disks.filter(|disk| holds_system(machine, disk) && has_data_path(disk));
-    let devices = describe_devices(virtual_devices.chain(system_disks))?;
-    let reason = format!("an update cannot keep the data on {devices}");
+    let devices: Vec<_> = virtual_devices.chain(system_disks).collect();
+    let names = describe_devices(devices.iter().copied())?;
+    let reason = format!("an update cannot keep the data on {names}");
     let cause = "each deployment recreates the system disk, and every RAID, logical volume and bcache that MAAS lists";
     let warning = machine_warning(DATA_NOT_KEPT, machine, &reason).with_evidence("cause", cause);
-    Some(warning.hint("copy the data to another machine or to a kept disk before the update"))
+    let hint = "copy the data to another machine or to a kept disk before the update";
+    Some(DataAtRisk::on_devices(warning.hint(hint), &devices))
 }
 
 fn warnings_by_pool<'a>(

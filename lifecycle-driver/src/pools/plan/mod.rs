@@ -8,6 +8,7 @@ pub(crate) mod deadlines;
 pub(crate) mod deployability;
 pub(crate) mod drains;
 pub(crate) mod exclusions;
+pub(crate) mod harms;
 pub(crate) mod history;
 pub(crate) mod holds;
 pub(crate) mod input;
@@ -28,6 +29,7 @@ use sdk_transport::Error;
 
 use self::deployability::withhold_undeployable_actions;
 use self::drains::NodePlan;
+use self::harms::ReleaseFacts;
 use self::history::{History, Horizon};
 use self::input::{PlanningInput, Restrictions, build_planning_input};
 use self::release_limit::ReleaseLimiter;
@@ -122,7 +124,12 @@ pub(crate) fn plan_tick(
     let decision = if desired.purpose.is_repair() || is_paused {
         decide(&world)
     } else {
-        limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world)
+        let facts = ReleaseFacts {
+            desired,
+            protections: &history.observer.protections,
+            holds: &restrictions.holds,
+        };
+        limiter.plan_within_limit(&ctx.limits, facts, &snapshot, &mut world)
     };
 
     let state = decision

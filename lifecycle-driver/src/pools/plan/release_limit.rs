@@ -1,4 +1,4 @@
-//! Enforces `max_lost` on machine pools at every poll, before a machine is drained or released.
+//! Enforces `max_lost` and the refused harms on machine pools at every poll, before a machine is drained or released.
 //!
 //! The check of the plan at the start is not enough: a watch can read a document that cannot be planned yet, and
 //! machines can be unlocked or become ready during a run.
@@ -8,12 +8,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::{Action, ClusterSpec, Decision, Millis, Node, Verb, World, decide};
 use sdk_transport::Error;
 
+use super::harms::{Release, ReleaseFacts};
 use super::saved_plan::is_in_service;
+use crate::gate::risks::refuse_harms;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::problem::problems_to_error;
 use crate::status::count;
 
 /// A desired state. The limit counts per change, and scaling a pool is a change too.
@@ -57,6 +60,13 @@ struct LimitedMember<'a> {
     is_leaving: bool,
 }
 
+impl LimitedMember<'_> {
+    /// Whether the change replaces this machine sooner or later.
+    const fn is_expected(&self) -> bool {
+        self.is_outdated && !self.needs_replacing && !self.is_pinned
+    }
+}
+
 #[derive(Default)]
 pub(crate) struct ReleaseLimiter {
     change: Option<Change>,
@@ -89,17 +99,17 @@ impl ReleaseLimiter {
         self.error.is_some()
     }
 
-    /// Runs the engine. If the change as a whole exceeds the limit, `world` is changed so that the engine decides only
-    /// about repairs and about replacements that have started.
+    /// Runs the engine. If the change as a whole exceeds the limit or does a refused harm, `world` is changed so that the
+    /// engine decides only about repairs and about replacements that have started.
     pub(crate) fn plan_within_limit(
         &mut self,
         limits: &OperationLimits,
-        desired: &DesiredState,
+        facts: ReleaseFacts<'_>,
         snapshot: &Snapshot,
         world: &mut World,
     ) -> Decision {
         let mut decision = decide(world);
-        self.drop_actions_over_limit(limits, desired, snapshot, world, &mut decision.actions);
+        self.drop_actions_over_limit(limits, facts, snapshot, world, &mut decision.actions);
         let Some(error) = self.error.take() else {
             return decision;
         };
@@ -107,7 +117,7 @@ impl ReleaseLimiter {
         let actual = world.clone();
         self.pin_spec_to_current_members(snapshot, world);
         let mut decision = decide(world);
-        self.drop_actions_over_limit(limits, desired, snapshot, &actual, &mut decision.actions);
+        self.drop_actions_over_limit(limits, facts, snapshot, &actual, &mut decision.actions);
         self.error = Some(error);
         decision
     }
@@ -148,11 +158,12 @@ impl ReleaseLimiter {
     fn drop_actions_over_limit(
         &mut self,
         limits: &OperationLimits,
-        desired: &DesiredState,
+        facts: ReleaseFacts<'_>,
         snapshot: &Snapshot,
         world: &World,
         actions: &mut Vec<Action>,
     ) {
+        let desired = facts.desired;
         self.reset_if_spec_changed(Change::from_desired_state(desired), snapshot);
         let members = self.classify_members_for_limit(&desired.spec, snapshot, world, actions);
         self.forget_cancelled_drains(&members);
@@ -171,7 +182,10 @@ impl ReleaseLimiter {
             Some(document) if !desired.purpose.is_deletion() => document.max_lost,
             _ => None,
         };
-        self.error = if pending.count > 0
+        let refusal = find_refusal(limits, facts, snapshot, &members, &mut pending);
+        self.error = if refusal.is_some() {
+            refusal
+        } else if pending.count > 0
             && let Some(limit) = limits.effective_max_lost(max_lost)
         {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
@@ -305,7 +319,7 @@ impl ReleaseLimiter {
         let mut surplus = self.count_scale_down(&members, size);
         pending.count += surplus;
         for member in &members {
-            let is_expected = member.is_outdated && !member.needs_replacing && !member.is_pinned;
+            let is_expected = member.is_expected();
             pending.count += u32::from(is_expected);
             if !member.is_leaving {
                 continue;
@@ -352,6 +366,48 @@ impl ReleaseLimiter {
         let mut ready = members.iter().filter(|member| member.is_ready);
         ready.any(|member| self.were_unhealthy.remove(&member.allocation))
     }
+}
+
+/// Returns the error for the harms that the remaining releases would do without consent.
+fn find_refusal(
+    limits: &OperationLimits,
+    facts: ReleaseFacts<'_>,
+    snapshot: &Snapshot,
+    members: &[LimitedMember<'_>],
+    pending: &mut Pending,
+) -> Option<Error> {
+    let mut releases = Vec::new();
+    let mut requested = Vec::new();
+    for member in members.iter().filter(|member| member.is_in_use) {
+        let machine = snapshot.machine(&member.allocation.0)?;
+        let is_requested = machine.removed.is_set() && member.is_leaving;
+        if is_requested || member.is_expected() || pending.starting.contains(&member.allocation) {
+            releases.push(Release {
+                machine,
+                is_repair: member.needs_replacing,
+            });
+        }
+        if is_requested {
+            requested.push((
+                member.allocation.clone(),
+                Release {
+                    machine,
+                    is_repair: true,
+                },
+            ));
+        }
+    }
+
+    let allowed = limits.allowed_risks();
+    let refuse = |releases: &[Release<'_>]| refuse_harms(&facts.assess(releases).harms, &allowed);
+    // The limit does not count these machines, so it would let them leave.
+    requested.retain(|(_, release)| !refuse(&[*release]).is_empty());
+    pending
+        .starting
+        .extend(requested.into_iter().map(|(allocation, _)| allocation));
+
+    let problems = refuse(&releases);
+    (!problems.is_empty()).then(|| problems_to_error(&problems))
 }
 
 /// The losses that a change still faces.

@@ -80,6 +80,10 @@ pub(crate) const POOL_COMMENT: &str =
 /// The comment of the tag that finds adopted members.
 pub(crate) const ADOPTION_COMMENT: &str =
     "Finds the adopted machines of machine pools. Managed by palette-maas.";
+/// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work. Every release
+/// compares this exact text, so it must not be reworded.
+pub(crate) const MAINTENANCE_COMMENT: &str =
+    "Somebody works on these machines: they are left alone";
 
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
 const SNAPSHOT_KEYS: &[&str] = &[

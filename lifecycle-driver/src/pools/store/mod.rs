@@ -17,6 +17,7 @@ pub(crate) mod retirement;
 pub(crate) mod service_annotation;
 pub(crate) mod settings_tags;
 pub(crate) mod sizes;
+pub(crate) mod snapshot_text;
 pub(crate) mod transitions;
 pub(crate) mod user_annotations;
 
@@ -28,6 +29,7 @@ use self::member::Member;
 use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use crate::inventory::events::list_machine_events;
+use crate::inventory::visibility::sees_all_machines;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::denials::is_maas_denial;
 
@@ -194,4 +196,16 @@ pub(crate) async fn last_event_by_current_user(
         Some(event) if ctx.identity.is_event_author(&event).await? => Ok(Some(event)),
         _ => Ok(None),
     }
+}
+
+/// Deletes a tag that no machine has. Only a key that sees all machines can tell, because MAAS filters the tag's list.
+pub(crate) async fn delete_tag_if_unused(ctx: &Context, tag: &str) -> Result<(), Error> {
+    let tagged = none_if_not_found(ctx.maas.tags().machines(tag).await)?;
+    if let Some(machines) = tagged
+        && machines.complete()?.is_empty()
+        && sees_all_machines(&ctx.maas).await?
+    {
+        ctx.maas.tags().delete(tag).await?;
+    }
+    Ok(())
 }

@@ -39,6 +39,15 @@ impl Setting {
         }
     }
 
+    /// Returns whether a tag's comment starts with a description, an owner and a value.
+    pub(super) fn is_stored_in(comment: &str) -> bool {
+        let lines: Vec<&str> = comment.lines().collect();
+        matches!(*lines, [description, owner, value, ..]
+            if Self::ALL.iter().any(|setting| setting.description() == description)
+                && owner.starts_with(OWNER)
+                && value.starts_with(VALUE))
+    }
+
     const fn description(self) -> &'static str {
         match self {
             Self::Pause => "Marks machine pools as paused. Managed by palette-maas.",

@@ -19,7 +19,7 @@ use crate::reconcile::outage::may_repeat_first_reads;
 use crate::set::schedule::{Capacity, Footprint, Reason, Round, Schedule, ScheduleOptions};
 use crate::set::shortages::is_shortage;
 use crate::set::survey::Surveyor;
-use crate::set::verdict::{has_succeeded, stopped_error};
+use crate::set::verdict::{has_succeeded, held_back_error, stopped_error};
 use crate::{Created, Event, EventKind, Operation, WatchOptions};
 
 /// How often the free machines are read while a document waits for them.
@@ -223,6 +223,12 @@ impl Documents<'_> {
     async fn start(&mut self, index: usize) -> Result<(), Error> {
         let replacements = self.work.count_replacements(index);
         self.observer.start_document(index, replacements).await?;
+        if let Some(culprit) = self.schedule.find_failed_change(index) {
+            self.schedule.hold_back(index);
+            let labels = self.state.labels();
+            return Err(held_back_error(&labels[index], &labels[culprit]));
+        }
+
         self.starts[index] = self.clock.now();
         self.resume(self.new_task(index)?);
         Ok(())
@@ -318,6 +324,13 @@ impl Documents<'_> {
             && result.as_ref().is_err_and(|error| {
                 matches!(error.kind(), ErrorKind::FailedState | ErrorKind::Timeout)
             });
+        if is_old_failure
+            && result
+                .as_ref()
+                .is_err_and(|error| error.kind() == ErrorKind::FailedState)
+        {
+            self.schedule.record_old_failure(index);
+        }
         self.schedule
             .record_end(index, has_succeeded || is_old_failure);
         self.state.set(

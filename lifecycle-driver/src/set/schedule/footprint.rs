@@ -73,6 +73,8 @@ pub(crate) struct Footprint {
     pub(crate) dependencies: BTreeSet<usize>,
     /// The profile versions that the cluster moves to.
     pub(crate) moves_to: BTreeSet<String>,
+    /// The profile versions that a new cluster gets.
+    pub(crate) created_with: BTreeSet<String>,
     /// The profile versions that the cluster has already, although it has failed or is still rolling out.
     pub(crate) unproven: BTreeSet<String>,
     /// The median and the 90th percentile of its duration.

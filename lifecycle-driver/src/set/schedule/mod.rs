@@ -21,7 +21,7 @@ pub(crate) use self::footprint::{Footprint, Lock, Need};
 pub struct ScheduleOptions {
     /// The maximum number of documents that run at once. Those that have nothing to send and only wait do not count.
     pub concurrency: NonZero<u32>,
-    /// Whether a failure stops the documents that have not started, and each profile version has a canary.
+    /// Whether a failure stops the documents that have not started.
     pub fail_fast: bool,
 }
 
@@ -125,6 +125,10 @@ pub(crate) struct Schedule {
     options: ScheduleOptions,
     /// In the order in which they have ended.
     failures: Vec<usize>,
+    /// The failures that have not started, and therefore say nothing about their changes.
+    held_back: Vec<usize>,
+    /// The clusters that had failed before the run, which does not change them.
+    old_failures: Vec<usize>,
 }
 
 impl Schedule {
@@ -136,10 +140,10 @@ impl Schedule {
             footprints,
             options,
             failures: Vec::new(),
+            held_back: Vec::new(),
+            old_failures: Vec::new(),
         };
-        if options.fail_fast {
-            schedule.choose_canaries();
-        }
+        schedule.choose_canaries();
         schedule
     }
 
@@ -208,6 +212,47 @@ impl Schedule {
             .first()
             .copied()
             .filter(|_| self.options.fail_fast)
+    }
+
+    /// Returns the document on which a profile version, pack value or variable has failed that the one at `index` would get.
+    ///
+    /// A creation fails for many reasons, so a new cluster holds back only the clusters that are in service.
+    pub(crate) fn find_failed_change(&self, index: usize) -> Option<usize> {
+        let own = &self.footprints[index];
+        let has_tried = |other: &usize| !self.held_back.contains(other);
+        let has_failed_earlier = |other: &usize| {
+            !self.footprints[*other]
+                .unproven
+                .is_disjoint(&own.created_with)
+        };
+        let earlier = self
+            .failures
+            .iter()
+            .chain(&self.old_failures)
+            .copied()
+            .find(has_failed_earlier);
+        self.failures
+            .iter()
+            .copied()
+            .filter(has_tried)
+            .find(|other| {
+                let failed = &self.footprints[*other];
+                self.canaries[index].contains(other)
+                    || !failed.moves_to.is_disjoint(&own.moves_to)
+                    || !failed.moves_to.is_disjoint(&own.created_with)
+                    || !failed.created_with.is_disjoint(&own.moves_to)
+            })
+            .or(earlier)
+    }
+
+    /// Records a failure that stops no document, except for new clusters with the same profile version.
+    pub(crate) fn record_old_failure(&mut self, index: usize) {
+        self.old_failures.push(index);
+    }
+
+    /// Records that a document does not start because of [`Self::find_failed_change`].
+    pub(crate) fn hold_back(&mut self, index: usize) {
+        self.held_back.push(index);
     }
 
     /// Returns the failed documents that the one at `index` depends on or, if it `is_short`, that were to free a machine

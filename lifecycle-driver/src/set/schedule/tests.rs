@@ -65,6 +65,14 @@ fn growth(name: &str, min_cpu: u32, machines: u32) -> Footprint {
     document(name, need(min_cpu, machines, Vec::new()))
 }
 
+/// An upgrade to a version that no other document gets, so that it waits for no canary.
+fn own_upgrade(name: &str) -> Footprint {
+    Footprint {
+        moves_to: [format!("{name}:2")].into(),
+        ..upgrade(name)
+    }
+}
+
 fn upgrade(name: &str) -> Footprint {
     Footprint {
         moves_to: ["infra:2".to_owned()].into(),
@@ -88,7 +96,7 @@ fn started(documents: Vec<Footprint>, capacity: &Capacity) -> Vec<usize> {
 
 #[test]
 fn each_rolling_update_needs_its_own_spare() {
-    let documents = || vec![upgrade("a"), upgrade("b"), upgrade("c")];
+    let documents = || vec![own_upgrade("a"), own_upgrade("b"), own_upgrade("c")];
     assert_eq!(started(documents(), &free(machines("spare", 1, 4))), [0]);
     assert_eq!(started(documents(), &free(machines("spare", 2, 4))), [0, 1]);
 }
@@ -96,7 +104,7 @@ fn each_rolling_update_needs_its_own_spare() {
 #[test]
 fn machines_that_are_erased_do_not_return() {
     let erased = |name| {
-        let mut document = upgrade(name);
+        let mut document = own_upgrade(name);
         document.needs[0].returning.clear();
         document
     };

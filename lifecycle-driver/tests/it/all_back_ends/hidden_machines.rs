@@ -1,4 +1,4 @@
-//! MAAS hides a cluster's machines from an ordinary user's API key. Runs continue, and say what they could not check.
+//! MAAS hides a cluster's machines from an ordinary user's API key. A run needs evidence that none is protected.
 
 use std::time::Duration;
 
@@ -6,7 +6,8 @@ use lifecycle_core::MachineSet;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::{
-    ApplyOptions, DocumentSet, Driver, EventKind, MAAS_UNCHECKED, Operation, SetOptions,
+    ApplyOptions, DocumentSet, Driver, EventKind, HIDDEN_MACHINE, MAAS_UNCHECKED, Operation,
+    SetOptions,
 };
 use maas_client::CreateDnsResource;
 use sdk_transport::ErrorKind;
@@ -18,9 +19,9 @@ use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
 use crate::support::sample_documents::edge_cluster;
 use crate::support::simulated_time::{maas_client_with_key, rare_polls};
+use lifecycle_driver::pools::{PoolDriver, PoolsDocument};
 
-const OF_NODES: &str = "maintenance mode, locks, guest VMs";
-const RESERVATIONS: &str = "reserved machines";
+const OF_NODES: &str = "locks";
 
 /// Creates the cluster `shop` as an administrator. Returns that driver, and gives the fixture an ordinary user's.
 async fn start() -> (ProfilesFixture, Driver) {
@@ -122,7 +123,7 @@ async fn gateway_operations_warn_once() {
         .clone()
         .gateway_manifest(manifest)
         .apply(&gateway, &ApplyOptions::new());
-    run_with_warning(installation, RESERVATIONS).await;
+    installation.await.unwrap();
     let preview = driver.preview_delete_gateway(&gateway.name).await.unwrap();
     assert_warns_once(preview, OF_NODES);
     let deleted = run_with_warning(driver.delete_gateway(&gateway.name), OF_NODES).await;
@@ -130,18 +131,91 @@ async fn gateway_operations_warn_once() {
 }
 
 #[tokio::test]
-async fn allocation_warns_of_reserved_machines_and_a_label_of_nothing() {
-    let (mut lab, _) = start().await;
-    lab.fields["workers"][0]["labels"] = json!({"team": "shop"});
-    let plan = lab.plan().await;
-    assert!(!plan.contains(MAAS_UNCHECKED), "{plan}");
+async fn allocation_is_refused_only_in_a_region_with_reservations() {
+    let (mut lab, administrator) = start().await;
+    lab.fields["workers"][0]["size"] = json!(3);
+    let plan = lab.driver.preview(&lab.document()).await.unwrap();
+    assert!(
+        plan.feasible && !plan.to_string().contains(MAAS_UNCHECKED),
+        "{plan}"
+    );
 
-    run_with_warning(lab.driver.scale("shop", None, 3), RESERVATIONS).await;
-    lab.fields["name"] = json!("edge");
-    lab.fields["workers"][0]["size"] = json!(1);
-    assert_warns_once(lab.driver.check(&lab.document()).await, RESERVATIONS);
-    assert_warns_once(lab.plan().await, RESERVATIONS);
-    run_with_warning(lab.driver.apply(&lab.document(), &approved()), RESERVATIONS).await;
+    let pools = "{name: lab, pools: [{name: db, size: 1, image: ubuntu/jammy, same_machine: true, \
+                 rolling_update: contract_first, machines: {resource_pool: pool-a}}]}";
+    let pools = PoolsDocument::parse(pools, "pools.yaml").unwrap();
+    let maas = maas_client_with_key(&lab.testbed, lab.testbed.maas_api_key());
+    PoolDriver::new(maas)
+        .watch(rare_polls())
+        .apply(&pools)
+        .await
+        .unwrap();
+
+    let error = lab
+        .driver
+        .apply(&lab.document(), &approved())
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), HIDDEN_MACHINE, "{error}");
+    assert!(
+        administrator
+            .preview(&lab.document())
+            .await
+            .unwrap()
+            .feasible
+    );
+
+    lab.fields["workers"][0]["size"] = json!(2);
+    lab.fields["workers"][0]["labels"] = json!({"team": "shop"});
+    lab.driver
+        .apply(&lab.document(), &approved())
+        .await
+        .unwrap();
+}
+
+#[tokio::test]
+async fn hidden_machine_that_may_be_in_maintenance_is_not_taken_down() {
+    let (mut lab, administrator) = start().await;
+    let worker = administrator
+        .nodes("shop")
+        .await
+        .unwrap()
+        .pop()
+        .unwrap()
+        .name;
+    administrator
+        .begin_maintenance(&MachineSet::Machine(worker))
+        .await
+        .unwrap();
+
+    lab.fields["cluster_profile"]["version"] = json!("1.1.0");
+    lab.testbed.history().clear();
+    let driver = &lab.driver;
+    let forced = approved().ignore_blockers(true);
+    for error in [
+        driver.apply(&lab.document(), &forced).await.unwrap_err(),
+        driver.scale("shop", None, 1).await.unwrap_err(),
+        driver.delete("shop").await.unwrap_err(),
+    ] {
+        assert_eq!(error.code(), HIDDEN_MACHINE, "{error}");
+        assert_contains(
+            error.hint().unwrap(),
+            &["MAAS administrator", "without_maas"],
+        );
+    }
+    let requests = lab.testbed.history().requests();
+    assert!(
+        requests
+            .iter()
+            .all(|it| !["PUT", "DELETE"].contains(&&*it.method))
+    );
+
+    driver.scale("shop", None, 3).await.unwrap();
+    driver
+        .clone()
+        .without_maas(true)
+        .delete("shop")
+        .await
+        .unwrap();
 }
 
 #[tokio::test]

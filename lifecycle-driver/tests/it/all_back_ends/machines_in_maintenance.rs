@@ -30,14 +30,17 @@ async fn palette_driver_refuses_to_release_a_machine_in_maintenance() {
     tags.create("maintenance", &CreateTag::new()).await.unwrap();
     let all = UpdateTagNodes::new().add(free.clone());
     tags.update_nodes("maintenance", &all).await.unwrap();
-    // Palette picks machines itself, so the check warns about the ones in maintenance that it could pick.
+    // Palette picks machines itself, so the check refuses the ones in maintenance that it could pick.
     let check = fixture.driver.check(&document).await;
-    let warned = |text: &str| text.contains("W_WOULD_WAIT") && text.contains("in maintenance");
-    assert!(warned(&check.to_string()), "{check}");
+    let is_refused = |text: &str| text.contains(IN_MAINTENANCE) && text.contains("in maintenance");
+    assert!(!check.ok && is_refused(&check.to_string()), "{check}");
+    let forced = ApplyOptions::new().ignore_blockers(true);
+    let error = fixture.driver.apply(&document, &forced).await.unwrap_err();
+    assert_eq!(error.code(), IN_MAINTENANCE, "{error}");
     let all = UpdateTagNodes::new().remove(free);
     tags.update_nodes("maintenance", &all).await.unwrap();
     let check = fixture.driver.check(&document).await;
-    assert!(check.ok && !warned(&check.to_string()), "{check}");
+    assert!(check.ok && !is_refused(&check.to_string()), "{check}");
 
     // Maintenance marks a free machine as Broken, so that Palette cannot allocate it.
     let is_off = |name: &&String| region.machine_named(name).unwrap().power_state == "off";

@@ -245,7 +245,7 @@ async fn palette_driver_rejects_documents_meant_for_direct_maas_management() {
     let driver = AnyDriver::Clusters(Box::new(fixture.driver.clone()));
     for text in [EXAMPLE, GATEWAY] {
         let text = text.replace(
-            "https://console.spectrocloud.com",
+            "https://palette.example.com",
             &fixture.testbed.palette_url(),
         );
         let text = format!("{text}\nmanaged_by: engine\n");

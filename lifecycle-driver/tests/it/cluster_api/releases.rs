@@ -115,7 +115,8 @@ async fn repeated_delete_names_the_machine_that_a_deleted_cluster_has_left() {
 
     let driver = &lab.management.driver;
     assert!(driver.preview_delete("edge").await.unwrap().feasible());
-    let deleted = driver.delete("edge").await.unwrap();
+    let error = driver.delete("edge").await.unwrap_err();
+    let deleted = lifecycle_driver::DeletedCluster::from_error(error).unwrap();
     let leftovers = deleted.leftovers.iter().map(|it| &it.resource.name);
     assert_eq!(Vec::from_iter(leftovers), [&lab.hostname]);
 
@@ -150,7 +151,7 @@ async fn deletion_that_another_tool_has_begun_is_not_verified() {
     let (deleted, events) = run_with_events(lab.management.driver.delete("edge")).await;
     assert_contains(format_events(&events), &["W_RELEASE_UNVERIFIED"]);
     assert_contains(
-        deleted.unwrap(),
+        lifecycle_driver::DeletedCluster::from_error(deleted.unwrap_err()).unwrap(),
         &["the release of its machines was not verified"],
     );
 }

@@ -1,7 +1,7 @@
 //! The order of stages, autoscaled pools and the wording of plans, with controllers that take one step at a time.
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Pct, Version};
+use lifecycle_core::{Pct, Strategy, Version};
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, Change, WorkKind, WorkState};
 
 use crate::support::event_collection::pause_at_event;
@@ -316,4 +316,30 @@ async fn plan_shows_a_pending_upgrade_of_workers_beside_their_own_edit() {
         fields,
         &["kubernetes_version 1.32.8 → 1.33.5", "size 2 → 3"]
     );
+}
+
+#[tokio::test]
+async fn contract_first_updates_one_zone_at_a_time() {
+    let mut document = edge_cluster();
+    let pool = &mut document.workers[0];
+    pool.machines.availability_zones = vec!["default".to_owned(), "zone-a".to_owned()];
+    pool.rolling_update = Strategy::ContractFirst;
+    let management = start(&document).await;
+    let workers = async || {
+        let status = management.driver.status("edge").await.unwrap();
+        Vec::from_iter(status.pool("workers").map(|node| node.uid.clone()))
+    };
+    let before = workers().await;
+
+    document.workers[0].machines.min_cpu += 1;
+    let mut update = management.driver.apply(&document, &approved());
+    for _zone in 0..2 {
+        pause_at_event(&mut update, "applying Cluster API objects").await;
+    }
+    let halfway = workers().await;
+    let kept = before.iter().filter(|uid| halfway.contains(uid));
+    assert_eq!((halfway.len(), kept.count()), (2, 1));
+
+    update.await.unwrap();
+    assert!(workers().await.iter().all(|uid| !before.contains(uid)));
 }

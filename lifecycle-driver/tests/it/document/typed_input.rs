@@ -135,3 +135,16 @@ fn empty_key_is_reported_if_its_default_is_unlimited() {
     }
     assert!(count >= unlimited.len());
 }
+
+#[test]
+fn empty_backup_policy_is_not_taken_as_its_removal() {
+    let mut clusters = examples()
+        .into_iter()
+        .filter(|(example, _)| example["features"].is_object());
+    let (example, _) = clusters.next().unwrap();
+    let problems = parse_with(&example, "/features", "backup_policy", Value::Null).unwrap();
+    assert!(
+        problems.contains("`backup_policy` has no value"),
+        "{problems}"
+    );
+}

@@ -168,16 +168,20 @@ async fn secret_is_sent_at_creation_and_for_each_new_version_but_never_shown() {
     let mut lab = ProfilesFixture::start().await;
     lab.publish("base@1.0.0", infra_packs(RANGES)).await;
     lab.publish("ingress@1.0.0", nginx("1.12.3")).await;
-    // Palette returns `tier` in clear text, because that variable is not sensitive.
-    let secrets = json!({"token": {"env": "TOKEN"}, "tier": {"env": "TOKEN"}});
+    // Palette would return `tier` in clear text, because that variable is not sensitive.
+    let secrets = json!({"tier": {"env": "TOKEN"}});
+    lab.fields["addon_profiles"] = json!([{"name": "ingress", "variables": secrets}]);
+    environment()
+        .during(lab.assert_refused("it is not sensitive"))
+        .await;
+
+    let secrets = json!({"token": {"env": "TOKEN"}});
     lab.fields["cluster_profile"] = json!({"name": "base", "variables": secrets});
     lab.fields["addon_profiles"] = json!([{"name": "ingress", "variables": secrets}]);
     lab.assert_refused("TOKEN is unset or empty").await;
+
     let mut shown = environment().during(lab.plan()).await;
-    assert!(
-        shown.contains("+ add-on ingress") && shown.contains("is not sensitive"),
-        "{shown}"
-    );
+    assert!(shown.contains("+ add-on ingress"), "{shown}");
     environment().during(lab.apply()).await.unwrap();
     assert_eq!(count_writes_with(&lab, SECRET), 1);
     lab.assert_up_to_date().await;

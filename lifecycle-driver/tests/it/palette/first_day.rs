@@ -201,6 +201,7 @@ async fn walk(rules: &Value) -> Result<Vec<&'static str>, String> {
     let deleted = day
         .run(driver.delete_gateway("north"))
         .await
+        .or_else(lifecycle_driver::DeletedCluster::from_error)
         .map_err(text)?;
     let maas = maas_client(&day.lab.testbed);
     for leftover in &deleted.leftovers {

@@ -77,8 +77,7 @@ async fn resize_through_the_cloud_configuration_changes_only_the_size() {
 async fn deletion_finishes_15_minutes_after_a_reset_without_effect() {
     let lab = install(json!({"reset_keeps_cluster": true}), json!({})).await;
     let (deleted, events) = run_with_events(lab.driver.delete_gateway("north")).await;
-    let deleted = deleted.unwrap();
-
+    let deleted = lifecycle_driver::DeletedCluster::from_error(deleted.unwrap_err()).unwrap();
     assert!((900..1200).contains(&deleted.duration_s), "{deleted}");
     assert_eq!(deleted.leftovers.len(), 1, "{deleted}");
     let warning = events
@@ -123,8 +122,18 @@ async fn edit_of_the_maas_section_is_refused() {
     };
     assert_eq!(refused_fields(&installed).await, [""; 0]);
 
-    let maas = json!({"url": lab.testbed.palette_url() + "/other/MAAS", "api_key": maas["api_key"], "preferred_subnets": ["10.10.0.0/24"]});
-    let fields = refused_fields(&gateway_with(json!({"maas": maas}))).await;
+    let omitted = json!({"url": maas["url"], "api_key": maas["api_key"]});
+    assert_eq!(
+        refused_fields(&gateway_with(json!({"maas": omitted}))).await,
+        [""; 0]
+    );
+
+    let maas = json!({"url": lab.testbed.palette_url() + "/other/MAAS", "api_key": maas["api_key"],  "preferred_subnets": ["10.10.0.0/24"]});
+    let mut edited = gateway_with(json!({"maas": maas}));
+    edited
+        .written_defaults
+        .insert("/maas/share_with_projects", false);
+    let fields = refused_fields(&edited).await;
     assert_eq!(
         fields,
         [
@@ -153,7 +162,7 @@ async fn deletion_names_the_timeout_that_it_needs_and_the_accounts_that_remain()
         &["a timeout of at least 20 minutes"],
     );
     let (deleted, events) = run_with_events(delete(20)).await;
-    deleted.unwrap();
+    assert_eq!(deleted.unwrap_err().code(), "E_LEFTOVERS");
     let log = format_events(&events);
     assert_eq!(
         log.matches("refers to the deleted gateway").count(),
@@ -161,4 +170,15 @@ async fn deletion_names_the_timeout_that_it_needs_and_the_accounts_that_remain()
         "{log}"
     );
     assert_contains(log, &["cloud account \"shop\" remains"]);
+}
+
+#[tokio::test]
+async fn plan_says_that_an_omitted_proxy_stays() {
+    let url = "http://proxy.lab.test:3128";
+    let proxy =
+        json!({"http_proxy": url, "https_proxy": url, "no_proxy": ["lab.test", "10.0.0.0/8"]});
+    let lab = install(json!({}), json!({"proxy": proxy})).await;
+    let preview = lab.driver.preview(&gateway_with(json!({}))).await.unwrap();
+    assert!(preview.feasible, "{preview}");
+    assert_contains(preview, &["keeps its proxy"]);
 }

@@ -160,9 +160,13 @@ async fn upgrade_without_a_spare_machine_starts_only_on_request_and_says_why_it_
 }
 
 #[tokio::test]
-async fn upgrade_with_palette_alone_needs_no_choice_and_reports_its_progress() {
+async fn upgrade_with_palette_alone_needs_a_choice_and_reports_its_progress() {
     let (lab, _) = start_with_offer(3).await;
     let driver = Driver::from_palette(lab.palette.clone()).watch(watch_options());
+    let refused = driver.upgrade_gateway("north", &ApplyOptions::new()).await;
+    assert_eq!(refused.unwrap_err().code(), "MAAS_NEEDED");
+
+    let driver = driver.without_maas(true);
     let (upgraded, events) =
         run_with_events(driver.upgrade_gateway("north", &ApplyOptions::new())).await;
     assert!(

@@ -459,7 +459,10 @@ async fn machine_allocated_to_another_owner_is_not_listed_as_leftover() {
     assert!(names.contains(&machines[4].0), "{exists}");
 
     // After the deletion, another user and another cluster of the same user allocate its machines.
-    fixture.driver.delete("edge-lab").await.unwrap();
+    let deleted = fixture.driver.delete("edge-lab").await;
+    deleted
+        .or_else(lifecycle_driver::DeletedCluster::from_error)
+        .unwrap();
     region.allocate(&machines[1].1, "user1", "").unwrap();
     region.allocate(&machines[2].1, "admin", "").unwrap();
     region

@@ -4,7 +4,7 @@ use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::{DocumentSet, SetOptions};
 use serde_json::{Value, json};
 
-use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, nginx};
 use crate::support::request_history::write_summaries;
 
 fn grafana(values: &Value) -> Value {
@@ -79,4 +79,34 @@ async fn password_in_a_block_of_text_is_no_difference_and_hides_no_other_edit() 
         &["user: reports", "password: Plum-1"],
     );
     lab.assert_up_to_date().await;
+}
+
+#[tokio::test]
+async fn described_document_masks_credentials_and_keeps_them_when_applied() {
+    const VALUES: &str =
+        "replicas: 1\napiToken: Plum-1\ndsn: postgres://shop:Plum-2@db.test/shop\n";
+    let mut lab = ProfilesFixture::start().await;
+    lab.publish("ingress@1.0.0", nginx("1.13.1")).await;
+    let pack = json!({"name": "nginx", "values": VALUES});
+    lab.fields["addon_profiles"] = json!([{"name": "ingress", "packs": [pack]}]);
+    lab.apply().await.unwrap();
+
+    let shown = lab.driver.clone().show_secrets(true).describe("shop").await;
+    assert_contains(json!(shown.unwrap()), &["Plum-1", "Plum-2"]);
+    lab.fields = json!(lab.driver.describe("shop").await.unwrap());
+    assert!(!lab.fields.to_string().contains("Plum"), "{}", lab.fields);
+    lab.assert_only_recorded().await;
+
+    let values = &mut lab.fields["addon_profiles"][0]["packs"][0]["values"];
+    *values = values
+        .as_str()
+        .unwrap()
+        .replace("replicas: 1", "replicas: 2")
+        .into();
+    lab.apply().await.unwrap();
+    let expected = VALUES.replace("replicas: 1", "replicas: 2");
+    assert_eq!(lab.pack_values("shop", "nginx"), expected);
+
+    lab.fields["name"] = json!("copy");
+    lab.assert_refused("MASKED-BY-PALETTE-MAAS").await;
 }

@@ -73,7 +73,7 @@ async fn ranges_come_from_the_effective_pack_values() {
     lab.fields["cluster_profile"] = profile("10.10.0.0/16");
     let check = lab.driver.check(&lab.document()).await;
     assert!(
-        check.ok && check.problems().any(|it| it.code == "E_CIDR_OVERLAP"),
+        !check.ok && check.problems().any(|it| it.code == "E_CIDR_OVERLAP"),
         "{check}"
     );
     lab.fields["network"] = json!({"machine_subnet": "10.10.0.0/24"});

@@ -230,9 +230,9 @@ async fn repeated_delete_names_the_machine_that_a_deleted_cluster_has_left() {
     let stuck = interrupt_deletion(&lab, true).await;
     force_delete_in_palette(&lab).await;
 
-    let deleted = lab.driver.delete("shop").await.unwrap();
+    let error = lab.driver.delete("shop").await.unwrap_err();
+    let deleted = lifecycle_driver::DeletedCluster::from_error(error).unwrap();
     assert!(leftover_names(&deleted).contains(&&*stuck), "{deleted}");
-
     let error = lab.driver.delete("shop").await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::NotFound);
     assert_contains(error, &["not verified"]);

@@ -1,6 +1,7 @@
 //! Approval of node replacement in Palette clusters.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, PLAN_CHANGED};
@@ -11,7 +12,7 @@ use crate::support::event_collection::{pause_at_event, run_with_events};
 use crate::support::palette_fixture::{
     PaletteFixture, create_cluster, driver_with_keys, start_palette, start_palette_with,
 };
-use crate::support::profiles_fixture::ProfilesFixture;
+use crate::support::profiles_fixture::{ProfilesFixture, call};
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::example_cluster;
 
@@ -235,4 +236,28 @@ async fn run_never_approves_a_repave_that_its_plan_lacks() {
             );
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn approval_of_an_interrupted_run_ends_with_its_change() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["ssh_keys"] = json!([KEY]);
+    lab.apply().await.unwrap();
+
+    lab.fields["cluster_profile"]["version"] = json!("1.1.0");
+    let hurried = lab.driver.clone().timeout(Duration::from_secs(300));
+    let approved = ApplyOptions::new().approve_repave(true);
+    hurried.apply(&lab.document(), &approved).await.unwrap_err();
+    let day = Duration::from_secs(86_400);
+    lab.testbed.clock().advance(day).await;
+
+    let cluster = lab.call("GET", "", Value::Null).await;
+    assert!(cluster["metadata"]["annotations"]["palette-maas/approved"].is_string());
+    let config = cluster["spec"]["cloudConfigRef"]["uid"].as_str().unwrap();
+    let path = format!("/v1/cloudconfigs/maas/{config}/clusterConfig");
+    let body = json!({"clusterConfig": {"domain": "lab.test", "sshKeys": []}});
+    call(&lab.palette, "PUT", &path, body).await;
+    lab.testbed.clock().advance(day).await;
+
+    assert_eq!(lab.apply().await.unwrap_err().code(), APPROVAL_NEEDED);
 }

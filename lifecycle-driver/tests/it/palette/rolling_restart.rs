@@ -45,9 +45,13 @@ async fn palette_workers_support_rolling_restarts_but_not_hardware_tests() {
         "{preview}"
     );
 
+    let error = workers.service(&ServiceOptions::new()).await.unwrap_err();
+    assert_eq!(error.code(), "E_REPLACEMENT", "{error}");
+
+    let workers = workers.allow([lifecycle_driver::Risk::Replacement]);
     let preview = workers.preview_service(&ServiceOptions::new()).await;
     let preview = preview.unwrap().to_string();
-    let limit = "warning: Palette replaces nodes that are NotReady for 10m";
+    let limit = "warning: Palette may replace a worker of pool";
     let is_warning = |line: &str| line.starts_with(limit) && line.ends_with("[W_REPLACED]");
     assert!(preview.lines().any(is_warning), "{preview}");
     let (serviced, events) = run_with_events(workers.service(&ServiceOptions::new())).await;
@@ -90,19 +94,20 @@ async fn rolling_restart_stops_after_palette_replaces_a_slow_booting_machine() {
         region.slow_start(&machine.hostname, Duration::from_secs(1800));
     }
     let workers = driver.workers(name).shut_down(shut_down_hook(&testbed));
+    let risky = workers.clone().allow([lifecycle_driver::Risk::Replacement]);
     let restart = ServiceOptions::new();
-    let preview = workers.preview_service(&restart).await.unwrap();
+    let preview = risky.preview_service(&restart).await.unwrap();
     let [first, second] = &*preview.machines else {
         panic!("{preview}");
     };
     let starts = |name: &str| region.machine_named(name).unwrap().starts;
     let before = starts(second);
     testbed.clock().set_speed(SPEED).unwrap();
-    let (outcome, events) = run_with_events(workers.service(&restart)).await;
+    let (outcome, events) = run_with_events(risky.service(&restart)).await;
     let error = outcome.unwrap_err();
     assert_eq!(error.code(), "E_NOT_SERVICED", "{error}: {events:#?}");
     let error = error.to_string();
-    for expected in [first, "NotReady for 10m", "`health_check_configuration`"] {
+    for expected in [first, "NotReady for 10m", "`health_check_override`"] {
         assert!(error.contains(expected), "{error}");
     }
     assert_eq!(starts(second), before, "{events:#?}");
@@ -124,7 +129,7 @@ async fn rolling_restart_stops_after_palette_replaces_a_slow_booting_machine() {
     pool.update(&options).await.unwrap();
     let preview = workers.preview_service(&restart).await.unwrap();
     let preview = preview.to_string();
-    assert!(preview.contains("NotReady for 2h"), "{preview}");
+    assert!(!preview.contains("REPLACE"), "{preview}");
     let (serviced, events) = run_with_events(workers.service(&restart)).await;
     assert_eq!(serviced.unwrap().machines.len(), 2, "{events:#?}");
     let look = driver.status(name).await.unwrap();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::process::Command;
-use std::sync::{Arc, Mutex};
+
 use std::time::Duration;
 
 use lifecycle_core::OnDrainDeadline;
@@ -10,7 +10,7 @@ use lifecycle_core::spec::KubernetesWorkers;
 use lifecycle_driver::pools::{PoolDriver, PoolsDocument, RepairOptions, ServiceOptions};
 use maas_client::Client;
 use sdk_transport::ErrorKind;
-use sdk_transport::warning::heard;
+
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
@@ -21,6 +21,7 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{
     allocated_hostnames, driver_and_client_with_key, start_region, storage_pool,
 };
+use lifecycle_driver::Risk;
 
 struct WorkersFixture {
     testbed: Testbed,
@@ -341,7 +342,9 @@ async fn repair_whose_drain_is_blocked_does_not_blame_the_machine() {
     fixture.kubernetes.state().add_web_pod();
     fixture.kubernetes.state().min_available = 1;
 
-    let options = RepairOptions::new().machines(allocated_hostnames(&fixture.client).await);
+    let options = RepairOptions::new()
+        .machines(allocated_hostnames(&fixture.client).await)
+        .allow_power_cut(true);
     let (result, events) = run_with_events(fixture.driver.repair(&file, &options)).await;
 
     let error = result.unwrap_err();
@@ -352,21 +355,43 @@ async fn repair_whose_drain_is_blocked_does_not_blame_the_machine() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn deletion_by_name_warns_that_it_cannot_drain() {
+async fn workers_are_released_without_a_kubeconfig_only_with_consent() {
     let fixture = start_workers_fixture().await;
     let file = fixture.workers_document(1, "a: 1");
-    fixture.driver.apply(&file).await.unwrap();
+    let driver = &fixture.driver;
+    driver.apply(&file).await.unwrap();
+    let before = allocated_hostnames(&fixture.client).await;
 
-    for (document, expected) in [(Some(&file), false), (None, true)] {
-        let warnings = Arc::new(Mutex::new(String::new()));
-        let sink = Arc::clone(&warnings);
-        let listener = move |text: &str| sink.lock().unwrap().push_str(text);
-        let preview = fixture.driver.preview_delete(&file.name, document);
-        heard(listener, preview).await.unwrap();
-
-        let warnings = warnings.lock().unwrap();
-        assert_eq!(warnings.contains("without a drain"), expected, "{warnings}");
+    let mut blind = fixture.workers_document(1, "a: 2");
+    blind.document.kubernetes = None;
+    let other_risk = driver.clone().allow([Risk::DataLoss]);
+    for error in [
+        driver.delete(&file.name).await.unwrap_err(),
+        driver.apply(&blind).await.unwrap_err(),
+        other_risk.delete(&file.name).await.unwrap_err(),
+    ] {
+        assert_eq!(error.code(), "E_NO_DRAIN", "{error}");
     }
+    assert_eq!(allocated_hostnames(&fixture.client).await, before);
+    let drained = driver
+        .preview_delete(&file.name, Some(&file))
+        .await
+        .unwrap();
+    assert!(
+        drained.feasible() && drained.warnings.is_empty(),
+        "{drained}"
+    );
+
+    // The saved plan carries the consent.
+    let allowed = driver.clone().allow([Risk::NoDrain]);
+    let plan = allowed.preview_delete(&file.name, None).await.unwrap();
+    assert!(
+        plan.warnings.iter().any(|it| it.code == "W_NOT_DRAINED"),
+        "{plan}"
+    );
+    let planned = driver.clone().plan(&plan.agreement.unwrap());
+    planned.delete(&file.name).await.unwrap();
+    assert_eq!(allocated_hostnames(&fixture.client).await, BTreeSet::new());
 }
 
 #[tokio::test(start_paused = true)]

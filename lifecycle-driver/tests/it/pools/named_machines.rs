@@ -69,7 +69,7 @@ async fn named_machine_that_cannot_be_restarted_is_an_error() {
 }
 
 #[tokio::test]
-async fn repair_warns_exactly_if_it_cuts_the_power() {
+async fn repair_needs_consent_exactly_if_it_cuts_the_power() {
     let lab = WorkersFixture::start(3, "").await;
     let without_hook = PoolDriver::new(maas_client(&lab.testbed)).watch(watch_options());
 
@@ -78,6 +78,8 @@ async fn repair_warns_exactly_if_it_cuts_the_power() {
         for name in &lab.names {
             lab.testbed.history().clear();
             let options = RepairOptions::new().machines([name]);
+            let is_refused = driver.preview_repair(&lab.file, &options).await.is_err();
+            let options = options.allow_power_cut(true);
             let preview = driver.preview_repair(&lab.file, &options).await.unwrap();
             let (result, events) = run_with_events(driver.repair(&lab.file, &options)).await;
             result.unwrap();
@@ -91,6 +93,7 @@ async fn repair_warns_exactly_if_it_cuts_the_power() {
             );
             assert_eq!(log.contains("W_POWER_CUT"), is_cut, "{log}");
             assert_eq!(log.contains("shutting down"), !is_cut, "{log}");
+            assert_eq!(is_refused, is_cut, "{name}");
             cuts += usize::from(is_cut);
         }
     }

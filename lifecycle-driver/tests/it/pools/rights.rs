@@ -277,3 +277,25 @@ async fn pause_of_an_ordinary_user_outlasts_the_last_member() {
     fixture.user.resume("lab").await.unwrap();
     fixture.user.apply(file).await.unwrap();
 }
+
+#[tokio::test]
+async fn ending_a_maintenance_keeps_the_tag_of_hidden_machines() {
+    let fixture = start_with_rights_for("pool-a").await;
+    let region = fixture.testbed.region();
+    let free_in = |pool: &str| {
+        let mut machines = region.machines().into_iter();
+        machines
+            .find(|it| it.pool == pool && it.status == "Ready")
+            .unwrap()
+    };
+    let (own, hidden) = (free_in("pool-a"), free_in("pool-b"));
+    region.allocate(&hidden.system_id, "admin", "").unwrap();
+    let other = MachineSet::Machine(hidden.hostname.clone());
+    fixture.admin.begin_maintenance(&other).await.unwrap();
+
+    let own = MachineSet::Machine(own.hostname);
+    fixture.user.begin_maintenance(&own).await.unwrap();
+    fixture.user.end_maintenance(&own).await.unwrap();
+    let tags = region.machine_named(&hidden.hostname).unwrap().tags;
+    assert!(tags.iter().any(|tag| tag == "maintenance"), "{tags:?}");
+}

@@ -156,7 +156,7 @@ async fn earlier_status_of_a_changed_pack_is_no_success() {
 
     assert_eq!(
         error_codes(&operation.await.unwrap_err()),
-        ["ok", "FAILED_STATE", "ok"]
+        ["ok", "FAILED_STATE", "NOT_STARTED"]
     );
 }
 
@@ -164,7 +164,7 @@ async fn earlier_status_of_a_changed_pack_is_no_success() {
 async fn saved_plan_names_the_canary_and_only_that_is_watched() {
     let fleet = start_site().await;
     let documents = site("1.0.0", 2);
-    let options = SetOptions::new().fail_fast(true);
+    let options = SetOptions::new();
     let preview = fleet
         .driver
         .preview_set(&to_set(&documents), &options)
@@ -299,5 +299,21 @@ async fn only_this_runs_failures_count_in_any_time_zone() {
             &["3 successive attempts", "does not boot from the network"],
         );
         assert!(!error.to_string().contains("loose cable"), "{error}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_version_reaches_no_new_cluster_even_in_a_repeated_run() {
+    let fleet = Fleet::start(4).await;
+    fleet.create(&site("1.0.0", 1)[..2]).await;
+    inject(&fleet, Trouble::FailedPack);
+
+    let documents = to_set(&site("1.1.0", 1));
+    for _run in 0..2 {
+        let error = fleet.driver.apply_set(&documents, &SetOptions::new()).await;
+        assert_eq!(
+            error_codes(&error.unwrap_err()),
+            ["ok", "FAILED_STATE", NOT_STARTED]
+        );
     }
 }

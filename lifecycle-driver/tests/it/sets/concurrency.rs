@@ -254,9 +254,8 @@ async fn staged_upgrade_takes_the_estimated_time() {
     let [estimate, actual] = fleet::upgrade(5, 1, 4, staged()).await;
     let [serial, _] = fleet::upgrade(2, 1, 4, SetOptions::new().approve_repave(true)).await;
     assert_eq!(
-        estimate,
-        serial + 300,
-        "the canary, its five healthy minutes, and then the four others at once"
+        estimate, serial,
+        "the canary, its five healthy minutes, and then the four others in the time of one"
     );
     assert!(
         actual.abs_diff(estimate) < estimate / 5,

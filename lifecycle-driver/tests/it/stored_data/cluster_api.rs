@@ -116,8 +116,8 @@ async fn interrupted_deletion_still_names_the_machines_that_stay_deployed() {
         }
     }
 
-    let deleted = management.driver.delete("edge").await.unwrap();
-
+    let error = management.driver.delete("edge").await.unwrap_err();
+    let deleted = lifecycle_driver::DeletedCluster::from_error(error).unwrap();
     let resources = deleted.leftovers.into_iter().map(|it| it.resource);
     let machines = resources.filter(|it| it.kind == ResourceKind::Machine);
     let mut left = Vec::from_iter(machines.map(|it| it.name));

@@ -23,6 +23,7 @@ use crate::other_region::OtherRegion;
 use crate::processes::{
     COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result, time_for_pauses,
 };
+use lifecycle_driver::Risk;
 
 const CLUSTER: &str = Subject::Cluster.name();
 const GATEWAY: &str = Subject::Gateway.name();
@@ -146,6 +147,7 @@ impl Session {
                 )
                 .gateway_manifest(lab.folder.path().join("gateway-manifest.yaml"))
                 .fail_fast(connection.process.is_multiple_of(3))
+                .show_secrets(connection.process.is_multiple_of(2))
                 .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
                 .watch(WatchOptions::new().interval(2 * MINUTE).timeout(
                     connection.timeout_or(COMMAND_TIMEOUT + time_for_pauses(&documents[0])),
@@ -346,6 +348,7 @@ impl Session {
             }
             Command::Service => {
                 let (lab, process) = (self.lab.clone(), self.process);
+                let driver = driver.clone().allow([Risk::Replacement]);
                 let workers = driver.workers(CLUSTER).shut_down(move |node| {
                     let machine = lab.testbed.region().machine_named(&node.name).unwrap();
                     lab.shut_down(process, &machine.system_id);
@@ -363,7 +366,9 @@ impl Session {
                 self.finish(|| {
                     driver.repair(
                         CLUSTER,
-                        &RepairOptions::new().machines(Vec::from_iter(named)),
+                        &RepairOptions::new()
+                            .machines(Vec::from_iter(named))
+                            .allow_power_cut(true),
                     )
                 })
                 .await

@@ -146,6 +146,14 @@ impl Session {
         let mut run = Run::new(effective, name_of(&command), document.clone());
         run.target = target.map(|it| it.id().to_owned());
         run.saved_plan = plan;
+        // A saved plan must remember the consent by itself.
+        let passed = if plan.is_some() {
+            Vec::new()
+        } else {
+            checker.allowed.clone()
+        };
+        run.allowed
+            .clone_from(saved.map_or(&passed, |it| &it.allowed));
         run.has_hooks = lab.hook_time.is_some();
         let is_elsewhere = run.is_elsewhere();
         if neighbours::is_palette_busy(&lab) {
@@ -163,7 +171,7 @@ impl Session {
             lab.testbed.maas_url()
         };
         Some(Self {
-            driver: new_driver(&lab, &connection, url),
+            driver: new_driver(&lab, &connection, url).allow(passed),
             connection,
             file: lab.parse(&document),
             lab,
@@ -213,7 +221,9 @@ impl Session {
         }
 
         let machine = MachineSet::Machine(hostname.clone());
-        let requested = RepairOptions::new().machines([hostname]);
+        let requested = RepairOptions::new()
+            .machines([hostname])
+            .allow_power_cut(true);
         match self.command {
             Command::Apply => self.plan_and_run(Purpose::Apply, Service::default()).await,
             Command::Service(service) => self.plan_and_run(Purpose::Service, service).await,
@@ -402,7 +412,12 @@ impl Session {
         let agreement =
             agreement.ok_or_else(|| Error::new(ErrorKind::Refused, "the plan is blocked"))?;
         let mut checker = self.lab.checker();
-        let plan = ReviewedPlan::new(purpose, agreement, self.document.clone(), &checker.hosts);
+        let plan = ReviewedPlan::new(
+            purpose,
+            agreement,
+            &checker.runs[&self.process],
+            &checker.hosts,
+        );
         checker.saved_plans.push(plan);
         Ok(())
     }

@@ -14,6 +14,7 @@ use crate::checks::Check;
 use crate::exemptions::Exemption;
 use crate::processes::MINUTE;
 use crate::site::grant_all_rights;
+use lifecycle_driver::Risk;
 
 /// In this time, leases expire and MAAS queries each BMC.
 const SETTLE_TIME: Duration = Duration::from_secs(8 * 60);
@@ -124,6 +125,7 @@ fn hosts_that(lab: &Lab, matches: impl Fn(&Host) -> bool) -> Vec<Host> {
 /// Undoes everything that may stop `apply`, and frees enough machines.
 async fn remove_blockers(lab: &Lab, users: &mut Users) {
     grant_all_rights(&lab.testbed);
+    lab.checker().allowed.push(Risk::DataLoss);
     for action in [
         OtherAction::Unlock(0),
         OtherAction::Uncordon(0),

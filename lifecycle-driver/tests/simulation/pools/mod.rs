@@ -97,6 +97,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
         }
         Action::User(UserAction::Revert) => lab.revert(),
         Action::User(UserAction::Wait) => {}
+        Action::User(UserAction::Allow(risk)) => lab.checker().allowed.push(*risk),
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
         Action::Command(command) => users.start(*command).await,
         Action::Other(action) => other_people::act(lab, *action).await,

@@ -14,6 +14,7 @@ use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
 use crate::network::NetworkFault;
+use lifecycle_driver::Risk;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -96,6 +97,8 @@ pub(crate) enum UserAction {
     Interrupt,
     /// Undoes every edit of the document, including those of the start state.
     Revert,
+    /// Accepts a risk in every later command.
+    Allow(Risk),
     /// Only lets time pass.
     Wait,
 }
@@ -484,6 +487,10 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
     ];
     let optional = [
         vec![one_of(3, &[Action::User(UserAction::Interrupt)])],
+        vec![one_of(
+            4,
+            &[Risk::DataLoss, Risk::NoDrain].map(|it| Action::User(UserAction::Allow(it))),
+        )],
         wrap(commands(), Action::Command),
         wrap(other_actions(), Action::Other),
         wrap(faults(), Action::Fault),

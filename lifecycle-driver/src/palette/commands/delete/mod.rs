@@ -183,9 +183,16 @@ pub(crate) fn start_deletion(
     let context = context.clone();
     let name = name.to_owned();
     let supervisor = Supervisor::new("delete", &name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
+    let is_forced = matches!(mode, DeletionMode::Force { .. });
+    let operation = Operation::start(supervisor, |report| async move {
         run_deletion(&context, &name, mode, &report).await
-    })
+    });
+    // A forced deletion releases no machine by design.
+    if is_forced {
+        operation
+    } else {
+        operation.map(DeletedCluster::check_released)
+    }
 }
 
 async fn run_deletion(

@@ -20,6 +20,7 @@ use self::patches::{expand_patches, without_masks};
 use self::pending_update::find_removed_overrides;
 use self::versions::unwritten_version_warning;
 use self::versions::{ProfileVersion, list_versions, parse_version};
+use super::profile_export::unmask_entry;
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::store::cluster::{ClusterDetails, StoredCluster, Variable};
 use crate::palette::store::managed_settings::ManagedSettings;
@@ -250,6 +251,7 @@ async fn resolve(
 ) -> Result<ResolvedProfile, Error> {
     let palette = &context.palette;
     let planned = find_planned(context, &profile.metadata.uid);
+    let masks = unmask_entry(&mut entry, attached.as_ref());
 
     let same = attached
         .as_ref()
@@ -283,6 +285,7 @@ async fn resolve(
     value_problems.retain(|problem| problem.is_error() || pending.is_none());
     value_problems.extend(check_version_is_written(context, &entry, &profile));
     value_problems.extend(unpublished);
+    value_problems.extend(masks);
 
     let definitions = match same {
         Some(same) => same.variables.clone(),

@@ -468,6 +468,7 @@ impl<'a> ProfileComparison<'a> {
                 ),
             }
             self.check_changed_variable(definition);
+            self.check_secret_is_sensitive(definition);
         }
 
         let dropped = values.iter().filter(|variable| {
@@ -660,15 +661,23 @@ impl<'a> ProfileComparison<'a> {
             self.problems
                 .push(problem.hint("revert the variable in the document"));
         }
+    }
 
-        if is_secret && !definition.is_secret {
+    /// Palette returns the value of such a variable to every viewer.
+    fn check_secret_is_sensitive(&mut self, definition: &Variable) {
+        let entry = &self.resolved.entry;
+        let name = &definition.name;
+        let is_sent =
+            self.update.needs_profile_request || self.update.changed_variables.contains(name);
+        if is_sent && !definition.is_secret && entry.desired.secret_variables.contains_key(name) {
             let message = format!(
-                "Palette will show the value of \"{name}\", because the variable is not sensitive"
+                "cannot send a secret to variable \"{name}\": it is not sensitive, so Palette would show its value"
             );
-            self.warn(
-                &entry.variable_path(name),
-                message,
-                "mark the variable as sensitive in the profile",
+            let problem = Problem::new(Code::Invalid, entry.variable_path(name), message);
+            self.problems.push(
+                problem.hint(
+                    "mark the variable as `sensitive` in the profile, or write a plain value",
+                ),
             );
         }
     }

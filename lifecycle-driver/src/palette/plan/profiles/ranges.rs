@@ -1,5 +1,7 @@
 //! The pod and service ranges in the effective values of the Kubernetes pack.
 
+use std::collections::BTreeSet;
+
 use ipnet::IpNet;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Subnet};
@@ -110,12 +112,13 @@ pub(crate) fn check_ranges_unchanged(
 }
 
 /// Reports ranges of the profile that overlap each other or the machines' subnet. Without `network.machine_subnet`,
-/// the machines may be in any of the MAAS `subnets`, so an overlap is only a warning.
+/// that is any of `boot_subnets`. An overlap with another of the MAAS `subnets` is only a warning.
 pub(crate) fn check_range_overlaps(
     document: &ClusterDocument,
     resolved: &ResolvedProfile,
     update: &ProfileUpdate,
     subnets: &[Subnet],
+    boot_subnets: &BTreeSet<IpNet>,
 ) -> Vec<Problem> {
     const POSSIBLE_SUBNET: &str = "MAAS subnet";
     let network = &document.network;
@@ -123,7 +126,13 @@ pub(crate) fn check_range_overlaps(
         Some(subnet) => vec![("the machine subnet", subnet)],
         None => subnets
             .iter()
-            .map(|subnet| (POSSIBLE_SUBNET, subnet.cidr))
+            .map(|subnet| {
+                if boot_subnets.contains(&subnet.cidr) {
+                    ("the machine subnet", subnet.cidr)
+                } else {
+                    (POSSIBLE_SUBNET, subnet.cidr)
+                }
+            })
             .collect(),
     };
     taken.extend(network.pod_cidr.map(|cidr| ("pod_cidr", cidr)));

@@ -38,10 +38,11 @@ use super::diff::{
     rejected_change,
 };
 use crate::calendar::check_cluster;
+use crate::palette::context::Context;
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::gateway_cluster::{is_gateway_cluster, is_gateway_field};
 use crate::palette::store::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
-use crate::palette::store::packs::{kubernetes_version, published_packs};
+use crate::palette::store::packs::{kubernetes_tag, published_packs};
 use crate::palette::store::schedules::current_features;
 use crate::palette::store::stored_forms::StoredForms;
 use crate::plan::diff::diff_fields;
@@ -246,6 +247,7 @@ pub(crate) fn adjust_for_pending_repave(
 /// Rejects a Kubernetes downgrade, or an upgrade that skips a minor version. Palette would reject either only after other
 /// changes had been sent.
 pub(crate) fn check_kubernetes_version(
+    context: &Context,
     changes: &mut ChangeSet,
     stored: &StoredCluster,
     document: Option<&ProfileReference>,
@@ -254,11 +256,11 @@ pub(crate) fn check_kubernetes_version(
     // A pending upgrade is approved before any other change, unless the document only reverts it.
     let is_reverted = matches!(changes.pending_repave, PendingRepave::Reverted);
     let running = match changes.approved_version {
-        Some(approved) if is_reverted => Some(approved),
-        _ => stored.kubernetes_version(),
+        Some(approved) if is_reverted => Some((approved.to_string(), Some(approved))),
+        _ => kubernetes_tag(stored.packs()).map(|(tag, version)| (tag.to_owned(), version)),
     };
-    let desired = profile.map(published_packs).and_then(kubernetes_version);
-    let (Some(running), Some(desired)) = (running, desired) else {
+    let desired = profile.map(published_packs).and_then(kubernetes_tag);
+    let (Some((running_tag, running)), Some((desired_tag, desired))) = (running, desired) else {
         return;
     };
     let place = match document {
@@ -267,9 +269,26 @@ pub(crate) fn check_kubernetes_version(
         _ => "/cluster_profile",
     };
 
+    let (Some(running), Some(desired)) = (running, desired) else {
+        if running_tag != desired_tag {
+            let message = format!(
+                "cannot tell whether Kubernetes \"{running_tag}\" may change to \"{desired_tag}\""
+            );
+            let problem = Problem::new(Code::Unsupported, place, message)
+                .with_evidence(
+                    "cause",
+                    "a version must start with its major and minor numbers, as in 1.33",
+                )
+                .hint("check that this is no downgrade and skips no minor version");
+            changes.problems.push(context.overridable(problem));
+        }
+        return;
+    };
+
     if desired.major == running.major && desired.minor > running.minor + 1 {
-        let message =
-            format!("the upgrade from Kubernetes {running} to {desired} skips a minor version");
+        let message = format!(
+            "the upgrade from Kubernetes {running_tag} to {desired_tag} skips a minor version"
+        );
         let hint = format!(
             "first apply a profile version with Kubernetes {}.{}",
             running.major,
@@ -283,8 +302,8 @@ pub(crate) fn check_kubernetes_version(
         return;
     }
 
-    let message = format!("cannot downgrade Kubernetes from {running} to {desired}");
-    let mut hint = format!("use a profile version with Kubernetes {running} or later");
+    let message = format!("cannot downgrade Kubernetes from {running_tag} to {desired_tag}");
+    let mut hint = format!("use a profile version with Kubernetes {running_tag} or later");
     if changes.approved_version == Some(desired) {
         hint += ", or first revert the pending upgrade, with the pack values that the nodes run";
     } else {

@@ -393,7 +393,7 @@ pub(crate) fn pending_repave_nodes(reasons: &[RepaveReason]) -> (ReplacedNodes, 
     let replaces = replaces.chain(others.map(|_| ReplacedNodes::All));
     (
         replaces.max().unwrap_or(ReplacedNodes::Updated),
-        kubernetes.and_then(|pack| pack.resolved_version().parse().ok()),
+        kubernetes.and_then(|pack| Version::from_tag(pack.resolved_version())),
     )
 }
 

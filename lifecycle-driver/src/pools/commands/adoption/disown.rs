@@ -22,6 +22,7 @@ use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::adoption::disowning_updates;
 use crate::pools::store::annotations::adoption_tag;
+use crate::pools::store::delete_tag_if_unused;
 use crate::pools::store::lease::is_lease_alive;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{
@@ -309,14 +310,6 @@ pub(crate) async fn disown_machines(
         machines: preview.machines,
         warnings: preview.warnings,
     })
-}
-
-async fn delete_tag_if_unused(ctx: &Context, tag: &str) -> Result<(), Error> {
-    let tagged = crate::problem::none_if_not_found(ctx.maas.tags().machines(tag).await)?;
-    if tagged.is_some_and(|machines| machines.is_empty()) {
-        ctx.maas.tags().delete(tag).await?;
-    }
-    Ok(())
 }
 
 /// Replaces the annotations of a member with the marker, in one request.

@@ -16,8 +16,10 @@ use self::options::{AdoptOptions, AdoptedMachines};
 use self::plan::plan_adoption;
 use crate::inventory::cache::MAX_FILTER_VALUES;
 use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsDocument;
 use crate::pools::context::protection_settings::Settings;
+use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::nodes::requests::record_match;
 use crate::pools::execute::protection::save_protections;
 use crate::pools::execute::records::{FormerMembers, save_member_list};
@@ -67,7 +69,8 @@ pub(crate) async fn adopt_machines(
     protections
         .read_lists(ctx, &settings, &file.to_spec()?, &snapshot)
         .await?;
-    save_protections(&mut protections, ctx, &snapshot).await?;
+    let desired = DesiredState::from_file(file, Purpose::Adopt)?;
+    save_protections(&mut protections, ctx, &desired, &snapshot).await?;
     if !plan.new_members.is_empty() {
         save_member_list(ctx, &snapshot, FormerMembers::Remove).await?;
     }

@@ -27,7 +27,7 @@ use crate::pools::observe::pause::has_pause_tag;
 use crate::pools::observe::ready_checks::{check_members, record_check_results};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
-use crate::pools::plan::data_warnings::{Fate, data_warnings, obstacle_warning};
+use crate::pools::plan::data_warnings::{Fate, find_data_at_risk, obstacle_warning};
 use crate::pools::store::adoption::document_settings;
 use crate::pools::store::annotations::{UNMATCHED_REVISION, pool_tag};
 use crate::pools::store::member::Member;
@@ -383,7 +383,9 @@ impl<'a> TargetPool<'a> {
             } else {
                 Fate::Released
             };
-            problems.extend(data_warnings(machine, &protection, fate));
+            let user_data = self.template.user_data.as_deref().unwrap_or_default();
+            let found = find_data_at_risk(machine, &protection, fate, user_data);
+            problems.extend(found.into_iter().map(|risk| risk.warning));
 
             if protection.same_machine {
                 *machine =

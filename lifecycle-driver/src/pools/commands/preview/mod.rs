@@ -2,7 +2,7 @@
 
 pub(crate) mod details;
 pub(crate) mod drain_warnings;
-pub(crate) mod local_volumes;
+
 pub(crate) mod protection;
 pub(crate) mod report;
 pub(crate) mod view;

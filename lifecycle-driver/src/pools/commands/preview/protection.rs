@@ -6,10 +6,10 @@ use lifecycle_core::arg;
 
 use crate::Problem;
 use crate::pools::context::document::PoolsDocument;
-use crate::pools::context::error_codes::{DATA_NOT_KEPT, NOT_RELEASABLE};
+use crate::pools::context::error_codes::NOT_RELEASABLE;
 use crate::pools::observe::protections::Protections;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::plan::data_warnings::{Fate, data_warnings, obstacle_warning, removal_warnings};
+use crate::pools::plan::data_warnings::{obstacle_warning, removal_warnings};
 use crate::pools::plan::holds::Holds;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
@@ -48,22 +48,16 @@ pub(crate) fn protection_problems(
                 } else {
                     problem.clone()
                 });
-            } else if released.contains(&*machine.system_id) {
-                let fate = if holds.will_be_redeployed(machine) {
-                    Fate::Redeployed
-                } else {
-                    Fate::Released
-                };
-                found.extend(data_warnings(machine, &protection, fate));
-            } else if let Some(obstacle) =
-                Obstacle::find_except_vm_host(machine, &protection, AfterRelease::Leave)
+            } else if !released.contains(&*machine.system_id)
+                && let Some(obstacle) =
+                    Obstacle::find_except_vm_host(machine, &protection, AfterRelease::Leave)
             {
                 found.push(obstacle_warning(machine, &obstacle));
             }
         }
 
         problems.extend(found.into_iter().map(|problem| {
-            let is_about_field = ![DATA_NOT_KEPT, NOT_RELEASABLE].contains(&&*problem.code);
+            let is_about_field = problem.code != NOT_RELEASABLE;
             let field = if is_about_field && !pool.keep_disks.is_empty() {
                 "/keep_disks"
             } else {

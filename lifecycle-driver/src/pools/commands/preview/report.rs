@@ -12,7 +12,7 @@ use super::details::{
     test_duration_warning,
 };
 use super::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
-use super::local_volumes::local_volume_warnings;
+
 use super::protection::protection_problems;
 use super::view::PoolsPreview;
 use crate::document::empty_value_errors;
@@ -38,6 +38,7 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::status::to_status;
 use crate::pools::plan::data_warnings::{reallocation_race_risk, secret_annotation_warning};
 use crate::pools::plan::deployability::rate_obstacles;
+use crate::pools::plan::harms::{Consequences, Release, ReleaseFacts};
 use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_release, propose};
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
@@ -104,7 +105,11 @@ impl PreviewReport<'_> {
         let mut warnings = self.warnings_about_waits(&plan);
         warnings.extend(problems);
         warnings.extend(unmanaged_pods_warning(snapshot, &releases).await?);
-        warnings.extend(local_volume_warnings(snapshot, &file.document, &releases).await?);
+        let Consequences {
+            harms,
+            warnings: unrefused,
+        } = self.assess_releases(&released);
+        warnings.extend(unrefused);
         if !releases.is_empty() {
             warnings.extend(self.state.observer.protections.unknown_vm_hosts.clone());
         }
@@ -127,6 +132,8 @@ impl PreviewReport<'_> {
 
         let mut proposal = propose(effect, snapshot, &ctx.limits);
         proposal.blockers = blockers;
+        proposal.add_harms(harms, &ctx.limits);
+        warnings.extend(proposal.accepted_harms());
         // A deletion releases all machines, so the document's limit does not apply.
         if self.desired.purpose.applies_document() {
             proposal.max_lost = file.document.max_lost;
@@ -152,6 +159,35 @@ impl PreviewReport<'_> {
             proposal,
             usage: self.to_usage(),
         })
+    }
+
+    fn assess_releases(&self, released: &BTreeSet<&str>) -> Consequences {
+        let nodes = self.world.observed.nodes.iter();
+        let repaired = nodes.filter(|node| node.must_go.is_some() || node.failed.is_some());
+        let repaired: BTreeSet<&String> = repaired.flat_map(|node| &node.system_id).collect();
+        let members = self.snapshot.member_machines();
+        let leaving = members.filter(|machine| {
+            released.contains(&*machine.system_id) && !RELEASE_STATUSES.contains(&machine.status)
+        });
+        let releases = leaving.map(|machine| Release {
+            machine,
+            is_repair: repaired.contains(&machine.system_id),
+        });
+
+        let facts = ReleaseFacts {
+            desired: self.desired,
+            protections: &self.state.observer.protections,
+            holds: &self.state.holds,
+        };
+        let mut found = facts.assess(&releases.collect::<Vec<_>>());
+        let harms = found.harms.iter_mut().map(|harm| &mut harm.warning);
+        for problem in harms
+            .chain(&mut found.warnings)
+            .filter(|it| !it.path.is_empty())
+        {
+            *problem = problem.clone().with_position(&self.file.positions);
+        }
+        found
     }
 
     fn to_usage(&self) -> Usage {

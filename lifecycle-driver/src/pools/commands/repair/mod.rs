@@ -56,6 +56,9 @@ pub(crate) async fn run_repair(
     if options.watch
         && let Some(file) = file
     {
+        if !options.machines.is_empty() {
+            Box::pin(preview_repairs(ctx, desired, options)).await?;
+        }
         report.set_resume_hint(resume_hint(desired));
         let repairs = Repairs::with_requests(&options.machines);
         run_continuously(

@@ -29,6 +29,8 @@ pub struct RepairOptions {
     pub allowed: Option<Repair>,
     /// Whether to keep repairing until the operation is stopped.
     pub watch: bool,
+    /// Whether to cut the power of a healthy machine in `machines` that cannot be shut down gracefully.
+    pub allow_power_cut: bool,
 }
 
 impl RepairOptions {

@@ -6,6 +6,7 @@ use sdk_transport::Error;
 
 use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
 use crate::Problem;
+use crate::gate::risks::refuse_harms;
 use crate::pools::commands::preflight::check_maas_support;
 use crate::pools::commands::rights::check_rights;
 use crate::pools::context::Context;
@@ -13,17 +14,22 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{LEFT_ALONE, REPLACED};
 use crate::pools::context::hooks::Hook;
 use crate::pools::execute::repair::state::Repairs;
-use crate::pools::execute::shutdown::{hard_power_off_warning, power_cycle_warning};
+use crate::pools::execute::shutdown::{
+    hard_power_off_error, hard_power_off_warning, power_cycle_warning,
+};
 use crate::pools::observe::machine_names::find_requested_member;
 use crate::pools::observe::pause::check_may_start;
 use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::observe::repair::machine::machine_skip_reason;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
+use crate::pools::plan::harms::undrained_workers_harm;
 use crate::pools::plan::repairs::{
     MachinePlan, count_missing_machines, too_many_unhealthy_warnings,
 };
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_running;
+use crate::problem::problems_to_error;
 
 /// Checks that the repair is possible, and makes its first decision without executing it.
 pub(crate) async fn plan_next_repair_steps(
@@ -46,17 +52,49 @@ pub(crate) async fn plan_next_repair_steps(
     repairs.refresh_plan(ctx, desired, snapshot).await?;
     snapshot.require_nodes()?;
 
+    let mut problems = Vec::new();
     for name in &options.machines {
         let machine = find_requested_member(snapshot, name)?;
-        if desired.kubernetes.is_none() && machine.is_worker {
-            let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
-            let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
-            return Err(Error::invalid_input(message).with_hint(hint));
+        let harm = undrained_workers_harm(desired.into(), std::iter::once(machine), "restarted");
+        problems.extend(refuse_harms(harm.as_slice(), &ctx.limits.allowed_risks()));
+        let is_skipped =
+            machine_skip_reason(snapshot, machine).is_some() || machine.is_in_maintenance;
+        if !options.allow_power_cut
+            && !is_skipped
+            && cuts_power_without_cause(ctx, desired, machine, &repairs)
+        {
+            problems.push(Problem::from_error(&hard_power_off_error(
+                &machine.hostname,
+            )));
         }
+    }
+    if !problems.is_empty() {
+        return Err(problems_to_error(&problems));
     }
 
     snapshot.member_hostnames_or_error()?;
     Ok(repairs)
+}
+
+/// Returns whether the restart of a named machine would cut its power, although it is healthy and no policy allows that.
+fn cuts_power_without_cause(
+    ctx: &Context,
+    desired: &DesiredState,
+    machine: &Member,
+    repairs: &Repairs,
+) -> bool {
+    let policy = desired.repair_policy(machine.pool_name());
+    let mut plans = repairs.latest.machines.iter();
+    let is_healthy = plans.any(|plan| {
+        plan.input.system_id == machine.system_id
+            && plan.input.is_healthy()
+            && plan.input.incident.attempt.is_none()
+    });
+    is_healthy
+        && is_running(machine)
+        && needs_hard_power_off(machine)
+        && !ctx.hooks.is_registered(Hook::ShutDown)
+        && policy.is_none_or(|policy| policy.power_cycle_after_s.is_none())
 }
 
 pub(crate) fn to_preview(
@@ -86,6 +124,11 @@ pub(crate) fn to_preview(
 
     let plans = repairs.latest.machines.iter();
     warnings.extend(plans.filter_map(|plan| power_cut_warning(ctx, plan, snapshot)));
+    let plans = repairs.latest.machines.iter();
+    let requested = plans.filter(|plan| plan.input.requested_ms.is_some());
+    let requested = requested.filter_map(|plan| snapshot.machine(&plan.input.system_id));
+    let undrained = undrained_workers_harm(desired.into(), requested, "restarted");
+    warnings.extend(undrained.map(|harm| harm.warning));
     warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
     warnings.extend(repairs.observer.skipped_check.clone());

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::arg;
 use lifecycle_core::repair::{Blocker, Membership};
 use lifecycle_core::spec::fingerprint;
+use lifecycle_core::{arg, duration_text};
 use maas_client::rights::Right;
 use maas_client::{NodeStatus, Script};
 use sdk_transport::{Error, Suggestion, message};
@@ -13,7 +13,7 @@ use super::failures::restart_blocked_error;
 use super::options::{ServiceOptions, ServicePreview};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
 use super::test_scripts::{has_passed_tests_recently, script_timeout_s, test_script_blockers};
-use crate::gate::{Cause, Effect, Proposal};
+use crate::gate::{Cause, Effect, Harm, Proposal, Risk};
 use crate::plan::operation_plan::OperationPlan;
 use crate::plan::{format_count, join_names_truncated};
 use crate::pools::commands::preview::drain_warnings::{
@@ -32,6 +32,7 @@ use crate::pools::observe::pause::{check_may_start, pause_warning};
 use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::harms::undrained_workers_harm;
 use crate::pools::plan::repairs::RepairPlan;
 use crate::pools::plan::saved_plan::effect_on_members;
 use crate::pools::plan::windows::{AwaitedWindow, schedule_of_rounds};
@@ -108,6 +109,9 @@ pub(crate) async fn plan_restarts_or_tests(
     // The selection has already skipped the machines that are locked or in maintenance.
     let mut proposal = Proposal::new(planner.to_effect(&pending));
     proposal.blockers.clone_from(&preview.blockers);
+    proposal.add_harms(planner.find_harms(&pending), &ctx.limits);
+    preview.blockers = proposal.review(&ctx.limits).blockers;
+    preview.warnings.extend(proposal.accepted_harms());
     preview.agreement = preview.feasible().then(|| proposal.effect.to_saved_plan());
 
     let stranded = snapshot
@@ -331,8 +335,6 @@ impl ServicePlanner<'_> {
             ..
         } = preview;
 
-        let remediation = cluster.remediation_warning.iter();
-        warnings.extend(remediation.map(|message| Problem::warning(REPLACED, message)));
         if let Some(reason) = &cluster.busy_reason {
             let message = format!("the first machine must wait: {reason}");
             warnings.push(skip_or_delay_warning(message));
@@ -355,6 +357,29 @@ impl ServicePlanner<'_> {
             blockers.extend(error.as_ref().map(Problem::from_error));
         }
         Ok(())
+    }
+
+    /// An interrupted machine is out of service already, so finishing it needs no consent.
+    fn find_harms(&self, pending: &[PendingJob]) -> Vec<Harm> {
+        let snapshot = self.snapshot;
+        let fresh = pending.iter().filter(|job| !job.is_resumed);
+        let members: Vec<_> = fresh
+            .filter_map(|job| snapshot.member(&job.system_id))
+            .collect();
+
+        let machines = members.iter().map(|(machine, _)| *machine);
+        let mut harms = Vec::from_iter(undrained_workers_harm(
+            self.desired.into(),
+            machines,
+            "restarted",
+        ));
+
+        let pools: BTreeSet<&String> = members.iter().flat_map(|(_, owner)| &owner.pool).collect();
+        harms.extend(pools.into_iter().filter_map(|pool| {
+            let timeout_s = *snapshot.cluster.replacement_timeouts_s.get(pool)?;
+            (timeout_s < RESTART_ESTIMATE_S).then(|| replacement_harm(pool, timeout_s))
+        }));
+        harms
     }
 
     /// Checks `max_parallel`, and estimates the time and the maintenance windows that the machines need.
@@ -433,6 +458,22 @@ impl ServicePlanner<'_> {
         );
         effect_on_members(agreement, snapshot, Cause::Restart, is_planned)
     }
+}
+
+fn replacement_harm(pool: &str, timeout_s: u32) -> Harm {
+    let (timeout, needed) = (duration_text(timeout_s), duration_text(RESTART_ESTIMATE_S));
+    let message = format!("Palette may replace a worker of pool \"{pool}\" during its restart");
+    let cause = format!(
+        "the health check replaces a node that is NotReady for {timeout}, and a restart can take {needed}"
+    );
+    let hint = format!(
+        "raise the timeouts in the pool's `health_check_override` to at least {needed}, which replaces the pool's nodes once"
+    );
+    let warning = Problem::warning(REPLACED, message).with_evidence("cause", cause);
+    Harm::new(
+        Risk::Replacement,
+        warning.hint(hint).with_arg(arg::POOL, pool),
+    )
 }
 
 fn unknown_pool_blockers(desired: &DesiredState, options: &ServiceOptions) -> Vec<Problem> {

@@ -10,9 +10,13 @@ use sdk_transport::{Error, ErrorKind};
 
 use self::hiding::finish_releases;
 use crate::Problem;
+use crate::Risk;
 use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::protections::Protections;
+use crate::pools::observe::protections::may_release_member;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::plan::harms::formerly_kept_disks_at_risk;
 use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
@@ -22,19 +26,32 @@ use crate::pools::store::protection::writes::store_protection;
 pub(crate) async fn save_protections(
     protections: &mut Protections,
     ctx: &Context,
+    desired: &DesiredState,
     snapshot: &Snapshot,
 ) -> Result<Vec<String>, Error> {
     ctx.limits
         .check_settings(&protections.changed_settings(snapshot))?;
 
+    // The stored list is the only evidence for refusing an update that wipes these disks.
+    let may_lose_data = ctx.limits.allowed_risks().contains(&Risk::DataLoss);
+    let is_held = |member: &Member| {
+        formerly_kept_disks_at_risk(protections, member).is_some()
+            && desired
+                .spec
+                .pool(member.pool_name())
+                .is_some_and(|pool| may_release_member(pool, desired, snapshot))
+    };
+    let mut members: Vec<_> = snapshot.member_machines().collect();
+    members.retain(|member| may_lose_data || !is_held(member));
+
     let stored = async {
-        for member in snapshot.member_machines() {
+        for member in &members {
             protections
                 .erasure
                 .store_changes(ctx, member, &protections.settings)
                 .await?;
         }
-        let members: Vec<_> = snapshot.member_machines().collect();
+
         store_protection(ctx, &members, &protections.settings, &mut protections.lists).await
     };
     stored.await.map_err(|error| match error.kind() {

@@ -7,6 +7,7 @@ pub(crate) mod ambiguity;
 pub(crate) mod ambiguous_match;
 pub(crate) mod fence;
 pub(crate) mod former_members;
+pub(crate) mod local_volumes;
 pub(crate) mod matching;
 pub(crate) mod pods;
 pub(crate) mod workers;

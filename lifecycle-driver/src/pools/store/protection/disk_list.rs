@@ -214,6 +214,16 @@ pub(crate) async fn write_description(
     handle.update(&options).await.map(drop)
 }
 
+/// Returns the JSON of every disk list in a text.
+pub(crate) fn extract_lists(text: &str) -> impl Iterator<Item = String> {
+    text.match_indices(DISK_LIST_PREFIX)
+        .filter_map(|(start, _)| {
+            let mut lists =
+                serde_json::Deserializer::from_str(&text[start..]).into_iter::<DiskList>();
+            Some(lists.next()?.ok()?.to_json())
+        })
+}
+
 fn to_patch(text: String) -> Patch<String> {
     if text.is_empty() {
         Patch::Clear

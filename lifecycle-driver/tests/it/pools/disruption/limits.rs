@@ -35,7 +35,7 @@ async fn claim_is_stored_before_the_hook_runs() {
         .await
         .unwrap();
     let driver = lab.driver().before_release(record("palette-maas.leaving"));
-    driver.delete("lab").await.unwrap();
+    driver.destroy(&lab.file).await.unwrap();
     let expected = [
         ("palette-maas.service", true),
         ("palette-maas.leaving", true),

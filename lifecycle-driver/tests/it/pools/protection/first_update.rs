@@ -63,7 +63,10 @@ async fn data_at_risk_is_named_until_the_first_update() {
         assert_contains(&text, "does not keep the data on sdc (/srv/logs) [");
         assert_contains(&text, "cannot keep the data on md0 (/srv/mirror) [");
     }
-    pool.admin.apply(&update).await.unwrap();
+    let error = pool.admin.apply(&update).await.unwrap_err();
+    assert_eq!(error.code(), "E_DATA_LOSS", "{error}");
+    let allowed = pool.admin.clone().allow([lifecycle_driver::Risk::DataLoss]);
+    allowed.apply(&update).await.unwrap();
     let preview = pool
         .admin
         .preview(&document(1, "jammy", KEEP))

@@ -1,5 +1,6 @@
 //! Members and their data are protected in the same way, whatever their history.
 
+mod consent;
 mod departures;
 mod first_update;
 mod fixture;

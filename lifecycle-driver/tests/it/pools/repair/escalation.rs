@@ -94,7 +94,9 @@ async fn manual_repair_restarts_the_machine_but_never_replaces_it() {
     let file = pool_with_repair_policy(4, Repair::new(), Some(100_000));
     create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
-    let named = RepairOptions::new().machines([&*names[1]]);
+    let named = RepairOptions::new()
+        .machines([&*names[1]])
+        .allow_power_cut(true);
     let repaired = lab.driver.repair(&file, &named).await.unwrap();
     assert_eq!(repaired.machines.join(" "), names[1]);
     lab.make_unreachable(&names[1], 100);
@@ -120,7 +122,9 @@ async fn manual_repair_rejects_a_machine_in_maintenance_or_without_power_control
     let file = storage_pool(4, "a: 1");
     create_pools(&lab.testbed, &lab.driver, &file).await;
     let names = lab.hostnames();
-    let named = RepairOptions::new().machines([&*names[1]]);
+    let named = RepairOptions::new()
+        .machines([&*names[1]])
+        .allow_power_cut(true);
     let maintained = MachineSet::Machine(names[1].clone());
     lab.driver.begin_maintenance(&maintained).await.unwrap();
     let error = lab.driver.repair(&file, &named).await.unwrap_err();

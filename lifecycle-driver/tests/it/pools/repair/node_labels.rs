@@ -156,14 +156,12 @@ async fn worker_is_not_restarted_without_a_kubeconfig_to_drain_it() {
     let name = &lab.hostnames()[1];
     lab.testbed.history().clear();
     let servers = lab.driver.servers_around(name).await.unwrap();
-    let named = RepairOptions::new().machines([&**name]);
+    let named = RepairOptions::new()
+        .machines([&**name])
+        .allow_power_cut(true);
     let error = servers.repair(&named).await.unwrap_err();
     assert!(
-        error.message().contains(&**name)
-            && error
-                .hint()
-                .unwrap()
-                .contains("through its machine pools document"),
+        error.code() == "E_NO_DRAIN" && error.to_string().contains(&**name),
         "{error}"
     );
     assert_eq!(lab.machine_operations(), Vec::<String>::new());

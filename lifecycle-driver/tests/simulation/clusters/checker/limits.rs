@@ -9,7 +9,7 @@ use super::run::{Losses, Run};
 use super::{Checker, Transition, is_in_maintenance};
 use crate::checks::{Check, Verdict};
 use crate::clusters::documents::INFRA_PROFILE;
-use crate::clusters::steps::{Access, Command};
+use crate::clusters::steps::Command;
 use crate::differences::{entries, items};
 use crate::exemptions::Exemption;
 use crate::sightings::machine_key;
@@ -268,10 +268,6 @@ impl Checker {
                 .unless(
                     self.runs[&write.process].skips_maas(),
                     Exemption::WithoutMaas,
-                )
-                .unless(
-                    self.runs[&write.process].access == Access::OrdinaryUser,
-                    Exemption::HiddenMachine,
                 )
                 .unless(is_client_call, Exemption::ClientCall)
                 .unless(

@@ -435,7 +435,7 @@ impl Checker {
         self.record_changes(write.process, &before, &after);
         let run = self.runs.get_mut(&write.process).unwrap();
         run.writes += 1;
-        run.has_created |= after.clusters.len() > before.clusters.len();
+
         run.stopped
             .extend(write.system_id.clone().filter(|_| write.kind.takes_down()));
         self.has_forced_deletion |= run.command == Command::ForceDelete;

@@ -49,8 +49,7 @@ pub(crate) struct Run {
     pub(crate) access: Access,
     /// Whether its cluster or gateway did not exist when it started.
     pub(crate) is_creation: bool,
-    /// Whether one of its requests has created a cluster.
-    pub(crate) has_created: bool,
+
     pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
@@ -93,7 +92,7 @@ impl Run {
             is_elsewhere: false,
             access: Access::Full,
             is_creation: false,
-            has_created: false,
+
             saved_plan,
             plan: None,
             selection: None,
@@ -137,7 +136,6 @@ impl Run {
     /// Whether it may add and remove nodes without reading MAAS.
     pub(crate) fn skips_maas(&self) -> bool {
         self.access == Access::WithoutMaas
-            || self.access == Access::PaletteOnly && self.command == Command::UpgradeGateway
     }
 
     pub(crate) const fn restarts_machines(&self) -> bool {

@@ -29,11 +29,10 @@ impl Checker {
         }
     }
 
-    /// A run that has risked or allocated machines which its API key cannot see must have said so, and never twice.
+    /// A run that has risked machines whose locks its API key cannot see must have said so, and never twice.
     pub(crate) fn check_warnings(&self, process: usize, warnings: &[String]) {
         let run = &self.runs[&process];
-        let has_moved_machines = run.losses.count() > 0 || run.has_created;
-        if run.access != Access::OrdinaryUser || !has_moved_machines {
+        if run.access != Access::OrdinaryUser || run.losses.count() == 0 {
             return;
         }
 

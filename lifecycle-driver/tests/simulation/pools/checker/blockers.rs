@@ -54,6 +54,14 @@ impl Checker {
             .any(|it| it.is_erasing_and_named_in(&text));
         let exists = match error.code() {
             "E_OUTSIDE_WINDOW" => self.was_closed_within(document, 0),
+            "E_DATA_LOSS" => self.hosts.members().any(|it| {
+                let has_data = it.has_annotation("protection") || it.has_annotation("adopted");
+                has_data && text.contains(it.name())
+            }),
+            "E_NO_DRAIN" => {
+                !document.has_kubernetes()
+                    && self.hosts.members().any(|it| it.has_annotation("worker"))
+            }
             "E_PAUSED" => self.settings.may_be_paused,
             "E_NOT_MENTIONED" => self
                 .hosts

@@ -12,6 +12,7 @@ use crate::pools::document::{Pool, pool_tag};
 use crate::pools::host::{Holder, Host};
 use crate::pools::steps::{Command, OtherAction};
 use crate::requests::{Kind, Write};
+use lifecycle_driver::Risk;
 
 /// A disk that must survive.
 #[derive(Clone, PartialEq, Eq)]
@@ -25,6 +26,8 @@ pub(super) struct KeptDisk {
 #[derive(Default)]
 pub(super) struct KeptDisks {
     promised: Vec<KeptDisk>,
+    /// The disks that a run has given up without consent to lose them, each with its process.
+    unconsented: Vec<(usize, KeptDisk)>,
     /// The system IDs of the machines for which a deleted tag was the only record of a hidden disk.
     unrecorded: BTreeSet<String>,
 }
@@ -172,7 +175,30 @@ impl Checker {
                 && run.target.as_ref() == Some(&it.system_id);
             is_disowned || self.gives_up(run, &it.pool, &it.name)
         });
+        if run.is_apply() && !run.allowed.contains(&Risk::DataLoss) {
+            let disks = given_up.iter().map(|it| (write.process, it.clone()));
+            self.disks.unconsented.extend(disks);
+        }
         self.withdraw_disks(Exemption::DiskGivenUp, |it| given_up.contains(it));
+    }
+
+    /// The run that gives a disk up needs consent before it releases a member with that disk in its inventory.
+    pub(super) fn check_loss_is_allowed(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, run, host, ..
+        } = attempt;
+        // Another command may have had the consent.
+        let is_alone = !run.disturbances.contains(&Disturbance::Command);
+        let mut disks = self.disks.unconsented.iter();
+        let (_, disk) = disks.find(|(process, it)| {
+            *process == write.process && it.system_id == host.id() && self.is_exposed(it)
+        })?;
+        let is_given_up = attempt
+            .pools()
+            .all(|it| !it.kept_disks().contains(&disk.name));
+        (write.kind == Kind::Release && host.is_in_use() && is_alone && is_given_up).then(|| {
+            Check::KeptDisksSurvive.fails(format_args!("{} with {}", attempt.describe(), disk.name))
+        })
     }
 
     pub(super) fn withdraw_disks_after(&mut self, action: OtherAction, host: &Host) {

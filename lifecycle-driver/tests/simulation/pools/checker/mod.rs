@@ -41,6 +41,7 @@ use crate::region_state::RegionState;
 use crate::requests::{Kind, Write, system_id_in};
 use crate::sightings::{GAP_MS, Lookups, OUTSIDE, Sightings, machine_key, power_key, release_key};
 use crate::trace::Trace;
+use lifecycle_driver::Risk;
 
 /// A command observes the pools at this interval, and a tick takes some time.
 const POLL_MS: i64 = 60_000 + 2 * GAP_MS;
@@ -57,7 +58,7 @@ pub(super) struct Checker {
     /// Every version of the document, with the time when it was saved.
     documents: Vec<(i64, Arc<Document>)>,
     /// The commands that are running, by process.
-    runs: BTreeMap<usize, Run>,
+    pub(crate) runs: BTreeMap<usize, Run>,
     stored: RegionState,
     sightings: Sightings,
     lookups: Lookups,
@@ -68,6 +69,8 @@ pub(super) struct Checker {
     /// When a machine or a hook last failed, either of which can suspend an update.
     setback_ms: Option<i64>,
     erases_on_release: bool,
+    /// The risks that the user accepts.
+    pub(crate) allowed: Vec<Risk>,
     /// When the last command that created the cluster started.
     cluster_applied_ms: Option<i64>,
     disks: KeptDisks,
@@ -123,6 +126,7 @@ impl Checker {
             failure_ms: None,
             setback_ms: None,
             erases_on_release: false,
+            allowed: Vec::new(),
             cluster_applied_ms: None,
             disks: KeptDisks::default(),
             shutdowns: Shutdowns::default(),
@@ -486,6 +490,7 @@ impl Checker {
     fn check_attempt(&self, attempt: &Attempt<'_>) -> Vec<Verdict> {
         let verdicts = [
             self.check_disks_are_hidden(attempt),
+            self.check_loss_is_allowed(attempt),
             self.check_read_before_write(attempt),
             self.check_pause(attempt),
             self.check_availability(attempt),

@@ -13,6 +13,7 @@ use crate::pools::hosts::Hosts;
 use crate::pools::steps::{Command, Service};
 use crate::requests::{Kind, Write};
 use crate::sightings::GAP_MS;
+use lifecycle_driver::Risk;
 
 #[derive(Default)]
 pub(super) struct Shutdowns {
@@ -141,9 +142,8 @@ impl Checker {
             && attempt
                 .pools()
                 .any(|it| it.forces_drains() && drain_ms >= it.drain_deadline_ms());
-        // Without a kubeconfig, `repair HOSTNAME` must refuse a machine that it knows to be a worker.
-        let must_refuse = matches!(run.command, Command::RepairHostname(_))
-            && (host.is_known_worker || host.has_annotation("worker"));
+        let must_refuse = (host.is_known_worker || host.has_annotation("worker"))
+            && !run.allowed.contains(&Risk::NoDrain);
         let is_unseen = self.is_node_unseen(write, host)
             || write.kind == Kind::PowerOn && self.is_power_unseen(write, host);
 

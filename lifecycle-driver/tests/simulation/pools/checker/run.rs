@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use lifecycle_driver::SavedPlan;
+use lifecycle_driver::{Risk, SavedPlan};
 use serde_json::Value;
 
 use crate::pools::document::Document;
@@ -40,6 +40,8 @@ pub(crate) struct Run {
     /// An index into the saved plans.
     pub(crate) saved_plan: Option<usize>,
     pub(crate) has_hooks: bool,
+    /// The risks that its user or its saved plan accepts.
+    pub(crate) allowed: Vec<Risk>,
     pub(crate) started_ms: i64,
     pub(crate) disturbances: BTreeSet<Disturbance>,
     pub(crate) expectation: Option<Expectation>,
@@ -64,6 +66,7 @@ impl Run {
             target: None,
             saved_plan: None,
             has_hooks: false,
+            allowed: Vec::new(),
             started_ms: 0,
             disturbances: BTreeSet::new(),
             expectation: None,
@@ -172,6 +175,8 @@ pub(crate) struct Expectation {
 pub(crate) struct ReviewedPlan {
     pub(crate) purpose: Purpose,
     pub(crate) agreement: SavedPlan,
+    /// The risks that its author has accepted.
+    pub(crate) allowed: Vec<Risk>,
     pub(crate) document: Arc<Document>,
     /// The installation that each machine had when the plan was saved.
     pub(crate) installations: BTreeMap<String, u32>,
@@ -180,12 +185,7 @@ pub(crate) struct ReviewedPlan {
 }
 
 impl ReviewedPlan {
-    pub(crate) fn new(
-        purpose: Purpose,
-        agreement: SavedPlan,
-        document: Arc<Document>,
-        hosts: &Hosts,
-    ) -> Self {
+    pub(crate) fn new(purpose: Purpose, agreement: SavedPlan, run: &Run, hosts: &Hosts) -> Self {
         Self {
             installations: hosts
                 .all
@@ -193,9 +193,10 @@ impl ReviewedPlan {
                 .map(|it| (it.id().to_owned(), it.installation))
                 .collect(),
             allocated: BTreeSet::new(),
+            allowed: run.allowed.clone(),
             purpose,
             agreement,
-            document,
+            document: run.document.clone(),
         }
     }
 }

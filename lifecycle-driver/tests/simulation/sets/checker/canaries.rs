@@ -1,4 +1,4 @@
-//! Promise 3: with `fail_fast`, no cluster moves to a profile version that another one is still rolling out.
+//! Promise 3: no cluster moves to a profile version that another one is still rolling out.
 
 use testbed::palette::ClusterSummary;
 
@@ -26,18 +26,16 @@ impl Checker {
                 continue;
             }
 
-            if run.directory["run"]["fail_fast"] == true {
-                let is_canary = |name: &&String| {
-                    let wanted = self.resolve_profile_version(&run.directory, name);
-                    self.rollouts[*name] == *version
-                        && has_file(&run.directory, key_of(name))
-                        && wanted.as_deref() == version.as_str()
-                };
-                let canary = self.rollouts.keys().find(is_canary);
-                let evidence =
-                    canary.map(|canary| format!("{} did not wait for {canary}", write.target));
-                self.trace.record(Check::Canary.forbids(evidence));
-            }
+            let is_canary = |name: &&String| {
+                let wanted = self.resolve_profile_version(&run.directory, name);
+                self.rollouts[*name] == *version
+                    && has_file(&run.directory, key_of(name))
+                    && wanted.as_deref() == version.as_str()
+            };
+            let canary = self.rollouts.keys().find(is_canary);
+            let evidence =
+                canary.map(|canary| format!("{} did not wait for {canary}", write.target));
+            self.trace.record(Check::Canary.forbids(evidence));
             self.rollouts.insert(after.name.clone(), version.clone());
         }
     }

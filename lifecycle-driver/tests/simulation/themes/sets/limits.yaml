@@ -9,5 +9,6 @@ steps:
         - do: {edit: {field: store/pools/0/image, to: {any: [ubuntu/jammy, ubuntu/noble]}}}
         - do: {edit: {field: cluster/workers/0/machines/min_memory_mib, to: {between: [8000, 8192]}}}
         - maybe: {do: {edit: {field: cluster/workers/0/size, to: {between: [1, 2]}}}}
-        - do: {apply: {any: [{}, {approve: true, max_lost: {between: [0, 2]}}]}}
+        - do: {apply: {}}
+        - do: {apply: {approve: true, max_lost: {between: [0, 2]}}}
         - do: {apply: {approve: true, max_lost: {between: [3, 5]}}}

@@ -6,9 +6,12 @@ use lifecycle_core::spec::{
 use palette_client::{Client, MASK, has_masked_value};
 use sdk_transport::{Error, ErrorKind};
 
+use crate::Problem;
+use crate::document::masked_secrets::{has_mask, unmask};
 use crate::document::pack_files::as_inline_values;
+use crate::gate::masks::find_below;
 use crate::palette::store::profile_values::derive_edits;
-use crate::palette::store::profiles::AttachedProfile;
+use crate::palette::store::profiles::{AttachedProfile, ProfileEntry};
 
 /// The form in which an exported document has its pack overrides.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -55,6 +58,32 @@ pub(crate) fn export_profiles(
     }
 
     warnings
+}
+
+/// Gives the masks in an entry the values that the cluster has. Returns an error for each mask that has none.
+pub(crate) fn unmask_entry(
+    entry: &mut ProfileEntry,
+    attached: Option<&AttachedProfile>,
+) -> Vec<Problem> {
+    if !has_mask(&entry.desired) {
+        return Vec::new();
+    }
+
+    if let Some(attached) = attached {
+        let mut stored = export_profile(attached, Overrides::Patches, &mut Vec::new());
+        for pack in &attached.copy.packs {
+            let at = stored.packs.iter().position(|own| own.name == pack.name);
+            let mut own = at.map_or_else(
+                || PackOverride::new(&pack.name),
+                |at| stored.packs.remove(at),
+            );
+            own.values = Some(as_inline_values(pack.values.clone()));
+            stored.packs.push(own);
+        }
+        unmask(&mut entry.desired.packs, &stored.packs);
+        unmask(&mut entry.desired.variables, &stored.variables);
+    }
+    find_below(&entry.path, &serde_json::json!(entry.desired))
 }
 
 fn export_profile(
