@@ -7,7 +7,7 @@ use std::sync::{
 
 use napi::{Env, bindgen_prelude::PromiseRaw};
 use napi_derive::napi;
-use palette_client::removed_settings::invoke_and_warn;
+use palette_client::invoke_and_warn;
 use sdk_transport::{
     Error, ResponseLog,
     definition::{self, CallArgs, interrupted, unmarked},

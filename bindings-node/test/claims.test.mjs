@@ -24,6 +24,7 @@ const CREDENTIALS = { endpoint: 'http://maas.example/MAAS', api_key: API_KEY };
 const PROFILES = { profiles: [{ uid: UID }] };
 /** The calls that need an option which is optional in their type. */
 const FURTHER_OPTIONS = {
+  'maas.machines.applyEach': { status: 'Ready' },
   'palette.cloudAccount.update': CREDENTIALS,
   'palette.cloudAccounts.create': CREDENTIALS,
   'palette.cloudConfig.createNodePool': { size: 1 },
@@ -34,7 +35,8 @@ const FURTHER_OPTIONS = {
   'palette.clusterProfiles.validate': { packs: [{ name: 'lab' }] },
   'palette.clusters.downloadDefinition': PROFILES,
   'palette.gateway.createAccount': CREDENTIALS,
-  'palette.gateway.updateAccount': CREDENTIALS,
+  'palette.gateway.updateAccount': { ...CREDENTIALS, preferred_subnets: [], share_with_projects: true },
+  'palette.teams.updateResourceRoles': { filter_uids: [], project_uids: [], roles: [] },
   'palette.nodePool.update': { size: 1 },
 };
 
@@ -72,7 +74,7 @@ function* walk(api, type, path = [api], findOwner = (client) => client) {
       // A handle's own resources, such as `machine(…).interfaces`, are also resources of the client.
       if (path.length === 1) yield* walk(api, result, [api, member.name], (client) => (signature ? client[member.name](...values) : client[member.name]));
     } else if (signature) {
-      const hasOptions = ['options', 'filter'].includes(parameters.at(-1)?.name);
+      const hasOptions = ['options', 'filter'].includes(parameters.at(-1)?.name) || name in FURTHER_OPTIONS;
       const start = (client, options, ...last) => {
         const given = hasOptions ? values.with(-1, { ...values.at(-1), ...FURTHER_OPTIONS[name], ...options }) : values;
         return findOwner(client)[member.name](...given, ...last);

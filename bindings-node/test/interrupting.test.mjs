@@ -11,6 +11,9 @@ import { maas, testbed } from 'palette-maas';
 
 const LEFT = /OUTCOME_UNKNOWN: machine\.allocate: interrupted after the request was sent.*\n  hint: .*`machines\.list\(\)`/;
 
+// With this exclusion, the allocation is the call's only request.
+const ONE_REQUEST = { not_tags: 'maintenance' };
+
 describe('ending a call that changes something', () => {
   let bed, client;
   before(async () => {
@@ -38,7 +41,7 @@ describe('ending a call that changes something', () => {
     const calls = [[() => AbortSignal.timeout(2000), 'TimeoutError', 23], [abortWhenSent, 'AbortError', 20]];
     for (const [newSignal, name, code] of calls) {
       const signal = await newSignal();
-      await assert.rejects(client.machines.allocate({}, { signal }), (error) => {
+      await assert.rejects(client.machines.allocate(ONE_REQUEST, { signal }), (error) => {
         assert.equal(error.cause, signal.reason);
         assert.ok(error instanceof DOMException);
         assert.deepEqual([error.name, error.code], [name, code]);
@@ -52,7 +55,7 @@ describe('ending a call that changes something', () => {
 
   test('the words of a reason of the program stay as they are', async () => {
     const signal = await abortWhenSent(new RangeError('closing'));
-    await assert.rejects(client.machines.allocate({}, { signal }), (error) => {
+    await assert.rejects(client.machines.allocate(ONE_REQUEST, { signal }), (error) => {
       assert.ok(error instanceof RangeError);
       assert.equal(error.message, 'closing');
       assert.equal(error.stack, signal.reason.stack);
@@ -73,7 +76,7 @@ describe('ending a call that changes something', () => {
       const stop = new AbortController();
       const { signal } = stop;
       const sent = await abortWhenSent(undefined, 2);
-      const calls = [client.machines.allocate({}, { signal }), client.tags.create('gpu', {}, { signal })];
+      const calls = [client.machines.allocate(ONE_REQUEST, { signal }), client.tags.create('gpu', {}, { signal })];
       // Only a few calls of a client are sent at a time.
       await new Promise((resolve) => sent.addEventListener('abort', resolve));
       for (let reads = 0; reads < 20; reads++) calls.push(client.zones.list({ signal }));
@@ -97,7 +100,7 @@ describe('ending a call that changes something', () => {
     for (const reason of ['stop', Object.freeze(new Error('frozen'))]) {
       const warned = new Promise((resolve) => process.once('warning', resolve));
       const signal = await abortWhenSent(reason);
-      await assert.rejects(client.machines.allocate({}, { signal }), (error) => error === reason);
+      await assert.rejects(client.machines.allocate(ONE_REQUEST, { signal }), (error) => error === reason);
       assert.match((await warned).message, LEFT);
     }
   });
@@ -107,7 +110,7 @@ describe('ending a call that changes something', () => {
     const read = AbortSignal.timeout(100);
     await assert.rejects(client.zones.list({ signal: read }), (error) => error === read.reason && !('hint' in error) && !/OUTCOME/.test(error.message));
     const before = AbortSignal.abort();
-    await assert.rejects(client.machines.allocate({}, { signal: before }), (error) => error === before.reason && !('hint' in error));
+    await assert.rejects(client.machines.allocate(ONE_REQUEST, { signal: before }), (error) => error === before.reason && !('hint' in error));
   });
 
   test('what a listener throws says which steps are done', async () => {
@@ -126,7 +129,7 @@ describe('ending a call that changes something', () => {
     const program = `
       import { maas } from 'palette-maas';
       const client = new maas.Client(process.argv[1], process.argv[2]);
-      client.machines.allocate();
+      client.machines.allocate({ not_tags: 'maintenance' });
       client.zones.list();
       setTimeout(() => process.exit(3), 3000);
     `;

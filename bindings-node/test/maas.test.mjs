@@ -166,7 +166,7 @@ describe('bad input and servers that misbehave', () => {
     await answering(200, {}, '{"not": "a list"}', {}, (client) => assert.rejects(client.zones.list(), { name: 'DecodeError' }));
     const server = await serving((request) => request.socket.destroy());
     const client = new maas.Client({ url: server.url, apiKey: KEY });
-    await assert.rejects(client.machines.allocate(), { name: 'OutcomeUnknownError', code: 'OUTCOME_UNKNOWN', attempts: 1, retryable: false });
+    await assert.rejects(client.machines.allocate({ not_tags: 'maintenance' }), { name: 'OutcomeUnknownError', code: 'OUTCOME_UNKNOWN', attempts: 1, retryable: false });
     await server.close();
   });
 

@@ -51,7 +51,6 @@ test('guesses lead to the job', async () => {
     [() => cluster.updateNodePool('workers', { strategy: 'custom' }), /`updateStrategy`/],
     [() => cluster.updateNodePool('workers', { nonsense: 1 }), /minMemoryMib/],
     [() => cluster.addNodePool({ name: 'gpu', labels: { a: '1' }, ...machines }), /`nodeLabels`/],
-    [() => client.nodePool('lab', 'workers').update({ size: 2 }), /replaces the whole object.*updateNodePool/],
     [() => driver.apply(fields, { onProgress() {} }), /showProgress/],
     [() => driver.apply(fields, { nonsense: 1 }), /^(?!.*_b).*`approveRepave`/s],
     [() => driver.service('lab', { nonsense: 1 }), /`maxParallel`/],
@@ -67,10 +66,10 @@ test('a project object selects the project', async () => {
   assert.equal(await palette.Client.fromEnv({ project }).cluster('lab').state(), 'Running');
 });
 
-test('a replacing call warns about what it removes', async () => {
+test('an update keeps what it omits', async () => {
   await cluster.setOsPatchPolicy({ schedule: '0 3 * * 0' });
-  const [[warning]] = await Promise.all([once(process, 'warning'), cluster.setOsPatchPolicy({ onBoot: true })]);
-  assert.match(warning.message, /has removed .*schedule/);
+  await cluster.setOsPatchPolicy({ onBoot: true });
+  assert.equal((await cluster.get()).spec.cluster_config.machine_management.os_patch_config.schedule, '0 3 * * 0');
 });
 
 test('undefined means omitted only in descriptive fields', async () => {

@@ -94,7 +94,7 @@ test('a function shuts systems down that MAAS cannot ask', async () => {
   const serviced = await driver.service(document());
   assert.deepEqual(serviced.machines, down);
   assert.ok((await bed.history()).slice(begun).every((request) => request.power_cut === null));
-  await client.machine((await driver.status('lab')).nodes[0].uid).powerOff({ stop_mode: 'soft' });
+  await client.machine((await driver.status('lab')).nodes[0].uid).powerOff();
   assert.ok((await bed.history()).some((request) => request.power_cut === down[0]));
   await driver.delete('lab');
 });

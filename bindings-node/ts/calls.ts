@@ -8,7 +8,7 @@ import { explainGuessedMethods } from './guessed-methods.js';
 import { remember } from './kinds.js';
 import { addErrors, type Ask, Endless, EventStream, type List, newList, type Page, Pages } from './list.js';
 import { advice, keyOf } from './native.js';
-import { optionsOf, plain } from './plain-data.js';
+import { ANY, optionsOf, plain } from './plain-data.js';
 import { Secret } from './secret.js';
 import type { WaitOptions } from './wait.js';
 
@@ -119,13 +119,13 @@ function apart<T extends Options>(options: T, settings?: CallOptions | null): [T
 
 /**
  * @internal Extracts the required arguments, including when they are passed in one object: `subnets.create({ cidr, vlan
- * })`.
+  * })`. The first `optional` arguments may be absent from it.
  */
-export function named(given: object): object {
+export function named(given: object, optional = 0): object {
   const [lone, ...others] = Object.values(given) as unknown[];
-  const names = Object.keys(given);
+  const names = Object.keys(given).slice(optional);
   const isWhole = typeof lone === 'object' && lone !== null && others.every((value) => value === undefined) && names.every((name) => name in lone || Object.keys(lone).map(snakeName).includes(name));
-  return isWhole ? Object.fromEntries(Object.entries(lone).filter(([name, value]) => value !== undefined || names.includes(snakeName(name)))) : given;
+  return Object.fromEntries(Object.entries(isWhole ? lone : given).filter(([name, value]) => value !== undefined || names.includes(snakeName(name))));
 }
 
 /**
@@ -137,6 +137,15 @@ export function definite<T extends Options>(filter: T): T {
   const conditions = plain(own) as T;
   check(conditions, '');
   return settings ? { ...conditions, ...settings } : conditions;
+}
+
+/** @internal For a call that rejects an empty filter. An explicit `ANY` becomes a condition that excludes nothing. */
+export function deliberate<T extends Options>(filter: T): T {
+  const conditions = definite(filter);
+  const entries = Object.entries(conditions ?? {});
+  const selected = entries.filter(([, value]) => value !== ANY);
+  const hasExclusion = selected.some(([name]) => snakeName(name) === 'not_tags');
+  return selected.length === entries.length || hasExclusion ? conditions : ({ ...Object.fromEntries(selected), not_tags: [] } as T);
 }
 
 function check(conditions: unknown, within: string): void {

@@ -59,7 +59,7 @@ export interface Fault {
   /** The request path to match. `*` matches any characters, including slashes. */
   path: string;
   /** The type of fault to inject. */
-  kind: 'refuse' | 'reset_after_headers' | 'delay' | 'status' | 'cut' | 'garbage' | 'content_type' | 'trouble';
+  kind: 'refuse' | 'reset_after_headers' | 'delay' | 'status' | 'cut' | 'garbage' | 'rate_limit' | 'content_type' | 'trouble';
   /** Match only requests for this MAAS operation (the `op` parameter). */
   op?: string | undefined;
   /** Number of matching requests to let through before the fault starts. */

@@ -18,6 +18,7 @@ use pyo3::{exceptions::PyRuntimeError, prelude::*, sync::PyOnceLock};
 use sdk_transport::{ChangeLog, Error, warning};
 use tokio::task::AbortHandle;
 
+use crate::user_code;
 use crate::{
     data::IntoPython,
     error::to_py_err,
@@ -45,9 +46,9 @@ impl ProgressChannel {
         let callback = Arc::clone(callback);
         let report = report.clone();
         self.post_job(Box::new(move |py| {
-            let answer = callback.call1(py, (WaitProgress::from(report),))?;
-            let is_awaitable = answer.bind(py).hasattr("__await__")?;
-            Ok(is_awaitable.then_some(answer))
+            let answer = user_code::call(callback.bind(py), (WaitProgress::from(report),), None)?;
+            let is_awaitable = answer.hasattr("__await__")?;
+            Ok(is_awaitable.then(|| answer.unbind()))
         }));
     }
 
@@ -311,7 +312,7 @@ fn forward_warnings<T: Send + 'static>(
         progress.run_on_caller(move |py| {
             static WARN: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
             let warn = WARN.import(py, "palette_maas._warning", "warn")?;
-            warn.call1((message,))?;
+            user_code::call(warn, (message,), None)?;
             Ok(())
         });
     };

@@ -7,7 +7,7 @@ use std::{pin::pin, sync::Arc};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use futures_util::future::{Either, pending, select};
 use maas_client::{AnyCall, Fields, Method};
-use palette_client::removed_settings::invoke_and_warn;
+use palette_client::invoke_and_warn;
 use pyo3::{
     prelude::*,
     types::{PyBytes, PyDict},
@@ -411,7 +411,12 @@ impl Client {
         timeout: Option<&Bound<'_, PyAny>>,
         on_progress: Option<Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
-        let mut given = CallArgs::from(self::kwargs_to_json(arguments)?);
+        let mut values = self::kwargs_to_json(arguments)?;
+        // This call rejects an empty filter. An explicit `ANY` becomes a condition that excludes nothing.
+        if name == "Machines.apply_each" && crate::data::has_any(arguments)? {
+            values.entry("not_tags").or_insert(Value::Array(Vec::new()));
+        }
+        let mut given = CallArgs::from(values);
 
         let progress = ProgressChannel::default();
         if let Some(callback) = on_progress {

@@ -54,6 +54,16 @@ pub(crate) fn to_datetime(py: Python<'_>, time: Timestamp) -> PyResult<Bound<'_,
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Unsaid(pub(crate) &'static str);
 
+/// Whether a value of the dictionary is `ANY`.
+pub(crate) fn has_any(arguments: &Bound<'_, PyAny>) -> PyResult<bool> {
+    let values = arguments.cast::<pyo3::types::PyDict>()?.values();
+    Ok(values.iter().any(|value| {
+        value
+            .cast::<Unsaid>()
+            .is_ok_and(|unsaid| unsaid.get().0 == "ANY")
+    }))
+}
+
 #[pymethods]
 impl Unsaid {
     fn __repr__(&self) -> &str {

@@ -29,6 +29,7 @@ mod runtime;
 mod secret;
 mod test_isolation;
 mod testbed;
+mod user_code;
 
 use std::ffi::OsString;
 
@@ -46,6 +47,7 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("__version__", env!("CARGO_PKG_VERSION"))?;
     module.add("ANY", data::Unsaid("ANY"))?;
     module.add("KEEP", data::Unsaid("KEEP"))?;
+    module.add("UNSET", data::Unsaid("UNSET"))?;
 
     lifecycle::register(module)?;
     testbed::register(module)?;

@@ -3,15 +3,12 @@
 use std::sync::{Arc, OnceLock};
 
 use futures_util::future::BoxFuture;
-use pyo3::{
-    exceptions::PyException,
-    prelude::*,
-    types::{PyDict, PyTuple},
-};
+use pyo3::{exceptions::PyException, prelude::*, types::PyDict};
 use sdk_transport::record::{self, Record};
 use tracing::{Dispatch, Level, instrument::WithSubscriber};
 
 use crate::call::ProgressChannel;
+use crate::user_code;
 
 /// The value of Python's `logging.DEBUG`.
 const DEBUG: u8 = 10;
@@ -105,8 +102,7 @@ fn log_record(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {
     keywords.set_item("extra", pythonize::pythonize(py, &record.fields)?)?;
     // Skip the method and its decorator, to reach the caller's frame.
     keywords.set_item("stacklevel", 3)?;
-    let arguments: Bound<'_, PyTuple> =
-        (python_level(record.level), "%s", record.to_string()).into_pyobject(py)?;
-    logger.call_method("log", arguments, Some(&keywords))?;
+    let arguments = (python_level(record.level), "%s", record.to_string());
+    user_code::call(&logger.getattr("log")?, arguments, Some(&keywords))?;
     Ok(())
 }

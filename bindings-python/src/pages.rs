@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use futures_util::{StreamExt, stream::ReadyChunks};
 use pyo3::prelude::*;
-use sdk_transport::{Error, ErrorKind, Pager, definition::Type};
+use sdk_transport::{Error, Pager, definition::Type};
 use tokio::sync::Mutex;
 
 use crate::{
@@ -82,7 +82,8 @@ impl Cursor {
             return Ok(None);
         };
         // An item that cannot be decoded does not affect the others.
-        let is_fatal = |item: &Result<_, Error>| matches!(item, Err(error) if error.kind() != ErrorKind::Decode);
+        let is_fatal =
+            |item: &Result<_, Error>| matches!(item, Err(error) if !error.is_unreadable_item());
         if let Some(at) = found.iter().position(is_fatal) {
             self.pending_error = found.split_off(at).into_iter().find_map(Result::err);
             if found.is_empty() {

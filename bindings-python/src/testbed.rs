@@ -271,7 +271,7 @@ impl Testbed {
     ///
     /// In `path`, `*` matches any characters: `/v1/spectroclusters/*`. `kind` selects the fault:
     ///
-    /// - `refuse`, `reset_after_headers` and `garbage` take no further arguments.
+    /// - `refuse`, `reset_after_headers`, `garbage` and `rate_limit` take no further arguments.
     /// - `delay` takes `ms`.
     /// - `status` takes `status`, `retry_after` and `body`.
     /// - `cut` takes `bytes`.

@@ -37,12 +37,14 @@ SAMPLES = {
     "discovery": "MTAuMC4wLjEsYWE=",
 }
 # The Palette requests that use POST and change nothing.
-READ_BY_POST = r"^/v1.*/(dashboard|validate|search|summary|rate|download|authenticate)\b"
+READ_BY_POST = r"^/v[12].*/(dashboard|validate|search|summary|rate|download|authenticate)\b"
 CREDENTIALS = {"endpoint": "http://maas.example/MAAS", "api_key": "consumer-key:token-key:token-secret"}
 PROFILES = {"profiles": [{"uid": UID}]}
 # The calls that need an argument which is optional in their signature.
 FURTHER_ARGUMENTS = {
     "maas.boot_resources.upload": {"path": str(ROOT / "NOTICE")},
+    "maas.machines.apply_each": {"status": "Ready"},
+    "maas.scripts.create": {"script": "#!/bin/sh"},
     "palette.cloud_account.update": CREDENTIALS,
     "palette.cloud_accounts.create": CREDENTIALS,
     "palette.cloud_config.create_node_pool": {"size": 1},
@@ -53,7 +55,8 @@ FURTHER_ARGUMENTS = {
     "palette.cluster_profiles.validate": {"packs": [{"name": "lab"}]},
     "palette.clusters.download_definition": PROFILES,
     "palette.gateway.create_account": CREDENTIALS,
-    "palette.gateway.update_account": CREDENTIALS,
+    "palette.gateway.update_account": {**CREDENTIALS, "preferred_subnets": [], "share_with_projects": True},
+    "palette.teams.update_resource_roles": {"filter_uids": [], "project_uids": [], "roles": []},
     "palette.node_pool.update": {"size": 1},
 }
 

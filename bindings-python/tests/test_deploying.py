@@ -34,12 +34,13 @@ def test_data_that_cloud_init_would_skip_is_warned_of(client: maas.Client) -> No
         (base64.b64encode(text.encode()).decode(), "already base64-encoded"),
         ("packages: [htop]\n", "no recognized header"),
         ("ci.yaml", "looks like a file name"),
-        (text + "users:\n\t- ops\n", "line 4.*instead of tabs"),
     ]:
         machine = client.machine(client.machines.allocate())
         with pytest.warns(UserWarning, match=said) as warned:
             machine.deploy(user_data=data)
         assert len(warned) == 1 and warned[0].filename == __file__
+    with pytest.raises(errors.InvalidInputError, match=r"line 4.*instead of tabs"):
+        client.machine(client.machines.allocate()).deploy(user_data=text + "users:\n\t- ops\n")
     with warnings.catch_warnings():
         warnings.simplefilter("error")
         client.machine(client.machines.allocate()).deploy(user_data=text)

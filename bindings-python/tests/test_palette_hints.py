@@ -94,27 +94,17 @@ def test_every_replacing_method_says_so_when_an_argument_is_missing(client):
             if hint and any(it.default is it.empty for it in list(inspect.signature(method).parameters.values())[1:]):
                 assert hint in message_of(lambda method=method: method(None))
                 count += 1
-    assert count > 20
+    assert count > 10
 
 
-def test_replacing_call_warns_about_what_it_removes(client, bed):
+def test_update_keeps_what_it_omits(client, bed):
     cluster = create_cluster(client, bed)
     cluster.set_scan_policy(kube_bench="0 1 * * 0")
     log = palette_maas.ResponseLog()
-    with pytest.warns(UserWarning, match="has removed .*kube-bench"):
-        client.with_response_log(log).cluster(cluster.uid).set_scan_policy(kube_hunter="0 2 * * 0")
+    client.with_response_log(log).cluster(cluster.uid).set_scan_policy(kube_hunter="0 2 * * 0")
     assert "scan" in log.last.operation and log.last.status == 204
 
-    with warnings.catch_warnings():
-        warnings.simplefilter("error")
-        cluster.set_scan_policy(kube_bench="0 1 * * 0", kube_hunter="0 3 * * 0")
-
-
-def test_new_tags_warn_about_those_that_they_remove(client, bed):
-    cluster = create_cluster(client, bed)
-    cluster.update(tags=["env:prod"])
-    with pytest.warns(UserWarning, match="has removed env;"):
-        cluster.update(tags=["team:a"])
+    assert sorted(cluster.scan_schedule().spec.scans) == ["kube-bench", "kube-hunter"]
 
 
 def test_attaching_an_unpublished_profile_warns(client, bed):

@@ -120,7 +120,7 @@ def test_a_function_shuts_systems_down_that_maas_cannot_ask(bed: testbed.Testbed
     assert driver.preview_service(document()).blockers == []
     assert driver.service(document()).result().machines == down
     assert [it for it in bed.history() if it["power_cut"]] == []
-    client.machine(driver.status("lab").nodes[0].uid).power_off(stop_mode="soft")
+    client.machine(driver.status("lab").nodes[0].uid).power_off()
     assert [it["power_cut"] for it in bed.history() if it["power_cut"]] == down[:1]
     driver.delete("lab").result()
 

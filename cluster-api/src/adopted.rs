@@ -119,7 +119,9 @@ pub(crate) fn update_adopted_objects(
         .find(|object| kind_of(object) == "KubeadmControlPlane");
     if let Some(control_plane) = control_plane.filter(|_| !earlier.is_empty()) {
         control_plane["metadata"]["annotations"][EARLIER_FIELDS_ANNOTATION] =
-            json!(earlier).to_string().into();
+            lifecycle_core::canonical_json(&earlier)
+                .unwrap_or_default()
+                .into();
     }
     Some(objects)
 }

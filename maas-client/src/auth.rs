@@ -10,6 +10,7 @@ use sdk_transport::{
     Call, Clock, Error, ErrorKind, Failure, Retryability, Secret, Service, Suggestion, message,
 };
 
+use crate::pacing::Pacer;
 use crate::{ApiKey, address, failure, request::Anonymous};
 
 /// MAAS-specific request signing and error classification for the HTTP client.
@@ -19,11 +20,13 @@ pub(crate) struct MaasService {
     clock: Clock,
     /// The number of seconds by which the MAAS clock is ahead of the local clock.
     skew: AtomicI64,
+    pacer: Pacer,
 }
 
 impl MaasService {
-    pub(crate) fn new(key: Option<ApiKey>, clock: Clock) -> Self {
+    pub(crate) fn new(key: Option<ApiKey>, clock: Clock, pacer: Pacer) -> Self {
         Self {
+            pacer,
             key,
             clock,
             skew: AtomicI64::new(0),
@@ -47,6 +50,7 @@ impl MaasService {
 #[async_trait::async_trait]
 impl Service for MaasService {
     async fn authorize(&self, request: &mut Request<Bytes>) -> Result<(), Error> {
+        self.pacer.wait_for_turn().await;
         if request.extensions().get::<Anonymous>().is_some() {
             return Ok(());
         }
@@ -72,6 +76,7 @@ impl Service for MaasService {
     }
 
     fn failure(&self, call: &Call, response: &Response<Bytes>) -> Failure {
+        self.pacer.observe(response);
         // Newer MAAS versions respond with 400.
         let refused = matches!(response.status().as_u16(), 400 | 401);
         if refused && String::from_utf8_lossy(response.body()).contains("Expired timestamp") {

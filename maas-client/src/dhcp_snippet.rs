@@ -100,18 +100,18 @@ fn is_cleared<T>(patch: &Patch<T>, text: impl Fn(&T) -> &str) -> bool {
 #[calls(dhcp_snippets, noun = "dhcp_snippet")]
 impl DhcpSnippets {
     /// Lists all DHCP snippets.
-    #[get("dhcp-snippets/")]
+    #[get("dhcp-snippets/", until = "3.8")]
     pub async fn list(&self) -> Result<List<DhcpSnippet>, Error>;
 
     /// Gets a DHCP snippet.
-    #[get("dhcp-snippets/{dhcp_snippet}/")]
+    #[get("dhcp-snippets/{dhcp_snippet}/", until = "3.8")]
     pub async fn get(&self, #[of(DhcpSnippet)] dhcp_snippet: i64) -> Result<DhcpSnippet, Error>;
 
     /// Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the DHCP server rejects the snippet.
-    #[post("dhcp-snippets/", administrator)]
+    #[post("dhcp-snippets/", administrator, until = "3.8")]
     pub async fn create(
         &self,
         name: &str,
@@ -151,7 +151,12 @@ impl DhcpSnippets {
         self.change(dhcp_snippet, &options).await
     }
 
-    #[put("dhcp-snippets/{dhcp_snippet}/", administrator, called = "update")]
+    #[put(
+        "dhcp-snippets/{dhcp_snippet}/",
+        administrator,
+        called = "update",
+        until = "3.8"
+    )]
     async fn change(
         &self,
         dhcp_snippet: i64,
@@ -160,7 +165,12 @@ impl DhcpSnippets {
 
     /// Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
     /// `-1`.
-    #[post("dhcp-snippets/{dhcp_snippet}/", op = "revert", administrator)]
+    #[post(
+        "dhcp-snippets/{dhcp_snippet}/",
+        op = "revert",
+        administrator,
+        until = "3.8"
+    )]
     pub async fn revert(
         &self,
         #[of(DhcpSnippet)] dhcp_snippet: i64,
@@ -168,6 +178,6 @@ impl DhcpSnippets {
     ) -> Result<DhcpSnippet, Error>;
 
     /// Deletes a DHCP snippet. Returns whether it existed.
-    #[delete("dhcp-snippets/{dhcp_snippet}/", administrator)]
+    #[delete("dhcp-snippets/{dhcp_snippet}/", administrator, until = "3.8")]
     pub async fn delete(&self, #[of(DhcpSnippet)] dhcp_snippet: i64) -> Result<bool, Error>;
 }

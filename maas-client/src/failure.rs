@@ -62,9 +62,9 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
         503 => {
             let mut failure =
                 body.to_failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable");
-            // MAAS itself returns 503 only when a rack controller is unavailable. Any other 503 comes from a proxy.
-            let is_from_maas = body.text().contains("rack controller");
-            if call.idempotent && !is_from_maas {
+            // MAAS explains its own 503 in plain text. A proxy's page does not say whether MAAS got the request.
+            let is_from_proxy = body.text().is_empty();
+            if is_from_proxy || (call.idempotent && !body.text().contains("rack controller")) {
                 failure.retry = Retryability::Unknown;
             }
             failure

@@ -97,6 +97,7 @@ mod form;
 mod ignored_options;
 mod image_versions;
 mod missing_nodes;
+mod pacing;
 #[doc(hidden)]
 pub mod properties;
 mod request;
@@ -376,3 +377,5 @@ pub const CALLS: &[&definition::Block<Client>] = &[
 #[cfg(doctest)]
 #[doc = include_str!("../README.md")]
 struct Readme;
+#[doc(hidden)]
+pub use machine::matches_bmc_address;

@@ -218,14 +218,14 @@ impl Scripts {
         include_script: Option<bool>,
     ) -> Result<Script, Error>;
 
-    /// Creates a script with the given content.
+    /// Creates a script with the content `script`. If its embedded metadata has a name, omit `name`, or leave it empty in Rust.
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if the name is in use or the content is not a valid script.
     #[post("scripts/", administrator)]
     pub async fn create(
         &self,
-        name: &str,
+        #[omissible] name: &str,
         script: &str,
         options: &CreateScript,
     ) -> Result<Script, Error>;

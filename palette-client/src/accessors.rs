@@ -63,8 +63,9 @@ impl ClusterSummary {
             .collect()
     }
 
-    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if a reported profile has that pack. If not, get the
-    /// cluster itself.
+    /// Returns the version of the Kubernetes pack, such as `1.33.4`, if the listed summary has that pack.
+    ///
+    /// A summary may omit the infrastructure profile of a cluster with add-ons. Then get the cluster, and use its version.
     pub fn kubernetes_version(&self) -> Option<&str> {
         kubernetes_version(self.packs())
     }

@@ -187,14 +187,27 @@ impl ClusterHandle {
     async fn fetch_profiles(&self) -> Result<Vec<AttachedProfile>, Error>;
 
     /// Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-    /// versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old version.
+    /// versions. Another version of an attached profile upgrades it. Profiles, variables and overrides that you omit
+    /// are kept.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
     ///
     /// # Errors
-    /// [`StateConflict`](crate::ErrorKind::StateConflict) while the cluster is being provisioned.
-    #[patch("/v1/spectroclusters/{uid}/profiles")]
-    pub async fn update_profiles(&self, options: &ProfilesOptions) -> Result<(), Error>;
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) while the cluster is being provisioned, and, before any
+    /// change, if an override or the value of a sensitive variable cannot be kept.
+    pub async fn update_profiles(&self, options: &ProfilesOptions) -> Result<(), Error> {
+        if self.client.sends_whole_objects {
+            return self.send_profiles(options).await;
+        }
+        let completed = Box::pin(self.complete_profiles(options)).await;
+        self.send_profiles(
+            &completed.map_err(|error| error.with_operation("cluster.update_profiles"))?,
+        )
+        .await
+    }
+
+    #[patch("/v1/spectroclusters/{uid}/profiles", called = "update_profiles")]
+    async fn send_profiles(&self, options: &ProfilesOptions) -> Result<(), Error>;
 
     /// Replaces all profiles on the cluster. Profiles that are not listed are detached.
     ///

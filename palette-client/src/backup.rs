@@ -267,10 +267,9 @@ impl ClusterHandle {
         #[wire("backupRequestUid")] request: Option<&str>,
     ) -> Result<Backups, Error>;
 
-    /// Replaces the cluster's whole backup policy: its schedule and its content.
+    /// Updates the cluster's backup policy: its schedule and its content.
     ///
-    /// To keep a value, read it with [`ClusterHandle::backups`], and pass it back with your edits.
-    #[replaces]
+    /// The settings that you omit keep their values.
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
         let mut policy = policy.clone();
         if policy.include_all_disks.is_none() {

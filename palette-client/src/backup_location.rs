@@ -179,12 +179,11 @@ impl BackupLocations {
     #[post("/v1/users/assets/locations/minio", answer = "uid")]
     pub async fn create_minio(&self, options: &BucketLocationOptions) -> Result<String, Error>;
 
-    /// Replaces the settings of an AWS S3 backup location.
+    /// Updates the settings of an AWS S3 backup location.
     ///
-    /// To keep a value, read it with [`BackupLocations::s3`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/users/assets/locations/s3/{uid}`.
-    #[replaces]
     #[put("/v1/users/assets/locations/s3/{uid}")]
     pub async fn update_s3(
         &self,
@@ -192,12 +191,11 @@ impl BackupLocations {
         options: &BucketLocationOptions,
     ) -> Result<(), Error>;
 
-    /// Replaces the settings of a MinIO backup location.
+    /// Updates the settings of a MinIO backup location.
     ///
-    /// To keep a value, read it with [`BackupLocations::minio`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/users/assets/locations/minio/{uid}`.
-    #[replaces]
     #[put("/v1/users/assets/locations/minio/{uid}")]
     pub async fn update_minio(
         &self,

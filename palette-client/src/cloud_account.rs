@@ -71,7 +71,7 @@ impl MaasCredentials {
 }
 
 /// The desired configuration of a cloud account. Mirrors `v1MaasAccount`.
-#[options(new = false, finish = require_credentials)]
+#[options(new = false, finish = require_credentials, partial)]
 pub struct CloudAccountOptions {
     /// The name of the cloud account. Must be unique within its project or tenant.
     #[wire("metadata/name")]
@@ -277,12 +277,11 @@ impl CloudAccountHandle {
     #[get("/v1/cloudaccounts/maas/{uid}")]
     pub async fn get(&self) -> Result<CloudAccount, Error>;
 
-    /// Replaces the cloud account's settings.
+    /// Updates the cloud account's settings.
     ///
-    /// To keep a value, read it with [`CloudAccountHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/cloudaccounts/maas/{uid}`.
-    #[replaces]
     #[put("/v1/cloudaccounts/maas/{uid}")]
     pub async fn update(&self, options: &CloudAccountOptions) -> Result<(), Error>;
 
@@ -324,8 +323,12 @@ impl CloudAccountHandle {
             .name(&account.metadata.name)
             .labels(account.metadata.labels)
             .credentials(credentials);
-        for (name, value) in account.metadata.annotations {
-            options = options.extra(format!("metadata/annotations/{name}"), value);
+        // An annotation's name may have a slash, so it cannot be a segment of the path.
+        if !account.metadata.annotations.is_empty() {
+            options = options.extra(
+                "metadata/annotations",
+                serde_json::json!(account.metadata.annotations),
+            );
         }
         owner.update(&options).await
     }

@@ -55,8 +55,8 @@ pub struct MaasConfig {
     pub cluster_api_configuration: Option<String>,
 }
 
-/// The desired MAAS settings for a whole cluster. Settings that you omit are removed. Mirrors `v1MaasClusterConfig`.
-#[options]
+/// The desired MAAS settings for a whole cluster.  Mirrors `v1MaasClusterConfig`.
+#[options(partial)]
 pub struct MaasConfigOptions {
     /// The cluster's current MAAS DNS domain. It cannot be changed.
     pub domain: String,
@@ -140,12 +140,11 @@ impl CloudConfigHandle {
     #[get("/v1/cloudconfigs/maas/{uid}")]
     pub async fn get(&self) -> Result<CloudConfig, Error>;
 
-    /// Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
+    /// Updates the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
     ///
-    /// To keep a value, read it with [`CloudConfigHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
-    #[replaces]
     #[put("/v1/cloudconfigs/maas/{uid}/clusterConfig", body = "clusterConfig")]
     pub async fn update(&self, options: &MaasConfigOptions) -> Result<(), Error>;
 
@@ -153,7 +152,6 @@ impl CloudConfigHandle {
     ///
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
-    #[replaces]
     pub async fn set_ssh_keys(&self, keys: &[String]) -> Result<(), Error> {
         let current = self.get().await?.spec.cluster_config;
         self.update(&current.to_options().ssh_keys(keys)).await
@@ -164,7 +162,6 @@ impl CloudConfigHandle {
     ///
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
-    #[replaces]
     pub async fn set_ntp_servers(&self, servers: &[String]) -> Result<(), Error> {
         let current = self.get().await?.spec.cluster_config;
         self.update(&current.to_options().ntp_servers(servers))

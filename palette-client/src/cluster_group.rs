@@ -195,7 +195,7 @@ pub struct ClusterGroupOptions {
 }
 
 /// The host clusters and virtual cluster settings of a cluster group. Mirrors `v1ClusterGroupHostClusterEntity`.
-#[options(finish = add_cluster_refs)]
+#[options(finish = add_cluster_refs, partial)]
 pub struct UpdateClusterGroup {
     /// The host clusters in the group.
     #[wire("clustersConfig/hostClustersConfig")]
@@ -317,12 +317,11 @@ impl ClusterGroups {
     #[post("/v1/clustergroups", answer = "uid")]
     pub async fn create(&self, options: &ClusterGroupOptions) -> Result<String, Error>;
 
-    /// Replaces a cluster group's host clusters and virtual cluster settings.
+    /// Updates a cluster group's host clusters and virtual cluster settings.
     ///
-    /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
-    #[replaces]
     #[put("/v1/clustergroups/{uid}/hostCluster")]
     pub async fn update(
         &self,
@@ -330,12 +329,11 @@ impl ClusterGroups {
         options: &UpdateClusterGroup,
     ) -> Result<(), Error>;
 
-    /// Replaces a group's name, labels and annotations.
+    /// Updates a group's name, labels and annotations.
     ///
-    /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/meta`.
-    #[replaces]
     #[put("/v1/clustergroups/{uid}/meta")]
     pub async fn update_metadata(
         &self,

@@ -171,7 +171,7 @@ pub enum HostEndpointType {
 }
 
 /// The settings for hosting virtual clusters on a cluster. Mirrors `v1HostClusterConfig`.
-#[options]
+#[options(partial)]
 pub struct HostClusterOptions {
     /// Whether the cluster can host virtual clusters.
     #[wire("isHostCluster")]
@@ -218,7 +218,7 @@ pub struct HyperShiftOptions {
 }
 
 /// The resource quota for a namespace. Mirrors `v1ClusterNamespaceResourceInputEntity`.
-#[options]
+#[options(partial)]
 pub struct NamespaceOptions {
     /// The namespace name, or a regular expression if `is_regex` is set.
     #[wire("metadata/name")]
@@ -238,7 +238,7 @@ pub struct NamespaceOptions {
 }
 
 /// A named set of Kubernetes role bindings. Mirrors `v1ClusterRbacInputEntity`.
-#[options]
+#[options(partial)]
 pub struct RbacOptions {
     /// The name of the set of role bindings.
     #[wire("metadata/name")]

@@ -124,7 +124,7 @@ impl ClusterHandle {
             let annotations = metadata.annotations.get_or_insert_default();
             annotations.extend([description]);
         }
-        self.update_metadata(&metadata).await?;
+        self.send_metadata(&metadata).await?;
 
         let kept = metadata.labels.unwrap_or_default();
         let removed = stored.keys().filter(|key| !kept.contains_key(*key));

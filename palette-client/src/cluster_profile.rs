@@ -167,8 +167,8 @@ pub struct ProfileOptions {
     /// The profile, its UID or `name@version`.
     #[of(ClusterProfile)]
     pub uid: String,
-    /// The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
-    /// second time.
+    /// The UID of the attached profile version that this one replaces. Default: the attached version of the same
+    /// profile, if there is one.
     #[wire("replaceWithProfile")]
     #[of(crate::AttachedProfile, crate::ClusterProfile)]
     pub replaces: Option<String>,
@@ -376,9 +376,9 @@ pub struct NewManifestOptions {
     pub name: String,
 }
 
-/// The desired configuration of a cluster profile. Packs that you omit are removed. Updating a published profile
+/// The desired configuration of a cluster profile. `packs` is the complete list. Updating a published profile
 /// creates a draft. Mirrors `v1ClusterProfileUpdateEntity`.
-#[options]
+#[options(partial)]
 pub struct UpdateClusterProfile {
     /// The annotations of the cluster profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
@@ -401,7 +401,7 @@ pub struct UpdateClusterProfile {
 }
 
 /// The name, labels, annotations and version of a profile. Mirrors `v1ProfileMetaEntity`.
-#[options]
+#[options(partial)]
 pub struct ClusterProfileMetadataOptions {
     /// The annotations of the profile. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
@@ -677,22 +677,20 @@ impl ClusterProfileHandle {
     #[get("/v1/dashboard/clusterprofiles/{uid}")]
     pub async fn summary(&self) -> Result<ClusterProfileSummary, Error>;
 
-    /// Replaces the profile's packs and version. Call [`ClusterProfileHandle::publish`] to make the changes available
+    /// Updates the profile's packs and version. Call [`ClusterProfileHandle::publish`] to make the changes available
     /// to clusters.
     ///
-    /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/clusterprofiles/{uid}`.
-    #[replaces]
     #[put("/v1/clusterprofiles/{uid}")]
     pub async fn update(&self, options: &UpdateClusterProfile) -> Result<(), Error>;
 
-    /// Replaces the profile's name, labels, annotations and version.
+    /// Updates the profile's name, labels, annotations and version.
     ///
-    /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
-    #[replaces]
     #[patch("/v1/clusterprofiles/{uid}/metadata")]
     pub async fn update_metadata(
         &self,

@@ -303,23 +303,21 @@ impl Clusters {
 
 #[calls(noun = "cluster", part = "cluster_settings")]
 impl ClusterHandle {
-    /// Replaces the cluster's name, labels and annotations. To change only tags or the description, use
+    /// Updates the cluster's name, labels and annotations. To change only tags or the description, use
     /// [`ClusterHandle::set_tags`] or [`ClusterHandle::set_description`].
     ///
-    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
-    #[replaces]
     #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata", idempotent)]
     pub async fn update_metadata(&self, options: &ClusterMetadataOptions) -> Result<(), Error>;
 
     /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.
-    #[replaces]
     pub async fn set_tags(&self, tags: &[String]) -> Result<(), Error> {
         crate::check_tags(tags)?;
         let mut metadata = self.fetch_metadata_options().await?;
         metadata.labels = Some(labels_from_tags(tags));
-        self.update_metadata(&metadata).await
+        self.send_metadata(&metadata).await
     }
 
     /// Sets the cluster's description.
@@ -330,7 +328,7 @@ impl ClusterHandle {
             .annotations
             .get_or_insert_default()
             .extend([description]);
-        self.update_metadata(&metadata).await
+        self.send_metadata(&metadata).await
     }
 
     /// Sets the free-form text (meta attribute) that is stored with the cluster.
@@ -342,12 +340,11 @@ impl ClusterHandle {
         #[wire("clusterMetaAttribute")] text: &str,
     ) -> Result<(), Error>;
 
-    /// Replaces the geographic location of the cluster.
+    /// Updates the geographic location of the cluster.
     ///
-    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/location`.
-    #[replaces]
     #[put("/v1/spectroclusters/{uid}/location", body = "location")]
     pub async fn set_location(&self, location: &Location) -> Result<(), Error>;
 
@@ -357,24 +354,22 @@ impl ClusterHandle {
     #[patch("/v1/spectroclusters/{uid}/clusterConfig/timezone")]
     pub async fn set_timezone(&self, timezone: &str) -> Result<(), Error>;
 
-    /// Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+    /// Updates the OS patch policy: patches on a schedule, at first boot, or once.
     ///
-    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
-    #[replaces]
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/osPatch",
         body = "osPatchConfig"
     )]
     pub async fn set_os_patch_policy(&self, policy: &OsPatchPolicy) -> Result<(), Error>;
 
-    /// Replaces the settings for hosting and exposing virtual clusters.
+    /// Updates the settings for hosting and exposing virtual clusters.
     ///
-    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
-    #[replaces]
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/hostCluster",
         body = "hostClusterConfig"
@@ -419,7 +414,7 @@ impl ClusterHandle {
             Some(text) => annotations.insert(name.to_owned(), text.to_owned()),
             None => annotations.remove(name),
         };
-        self.update_metadata(&metadata).await?;
+        self.send_metadata(&metadata).await?;
         if text.is_some() {
             return Ok(());
         }
@@ -432,7 +427,19 @@ impl ClusterHandle {
             Some(kept) if !kept.is_empty() => kept.clear(),
             _ => return Ok(()),
         }
-        self.update_metadata(&stored).await
+        self.send_metadata(&stored).await
+    }
+
+    /// Sends metadata that has just been read and edited.
+    pub(crate) async fn send_metadata(
+        &self,
+        metadata: &ClusterMetadataOptions,
+    ) -> Result<(), Error> {
+        let whole = Self {
+            client: self.client.clone().sending_whole_objects(),
+            uid: self.uid.clone(),
+        };
+        whole.update_metadata(metadata).await
     }
 
     /// Returns the metadata that an update must send again.

@@ -292,7 +292,7 @@ pub struct TemplateValueOptions {
 }
 
 /// The name, labels and annotations of a cluster template. Mirrors `v1ObjectMetaInputEntitySchema`.
-#[options]
+#[options(partial)]
 pub struct TemplateMetadataOptions {
     /// The annotations of the cluster template.
     #[wire("metadata/annotations")]
@@ -392,12 +392,11 @@ impl ClusterTemplates {
     #[post("/v1/clusterTemplates", answer = "uid")]
     pub async fn create(&self, options: &ClusterTemplateOptions) -> Result<String, Error>;
 
-    /// Replaces a template's name, labels and annotations.
+    /// Updates a template's name, labels and annotations.
     ///
-    /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
-    #[replaces]
     #[patch("/v1/clusterTemplates/{uid}/metadata")]
     pub async fn update_metadata(
         &self,

@@ -11,8 +11,8 @@ use crate::{
 
 #[calls(noun = "cluster")]
 impl ClusterHandle {
-    /// Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
-    /// cluster stays running while it is scaled or repaved; use [`ClusterHandle::wait_nodes`] for those.
+    /// Waits until the cluster is running and healthy, and each node pool has its size in ready nodes. Warns if you may
+    /// not read the nodes. To wait for a repave too, use [`ClusterHandle::wait_nodes`].
     ///
     /// A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as progress,
     /// because Palette retries failed steps indefinitely.
@@ -68,7 +68,12 @@ impl ClusterHandle {
         // Only the overview reports health. It has a lower rate limit, so fetch it only once the cluster is running.
         let overview = self.overview().await?;
         if overview.is_running_and_healthy() {
-            return Ok(Observation::Reached(overview));
+            return Ok(
+                match self.describe_unsettled_pools(cluster, &overview).await? {
+                    Some(state) => Observation::Pending { state },
+                    None => Observation::Reached(overview),
+                },
+            );
         }
         Ok(Observation::Pending {
             state: describe_health(overview.status.health.as_ref()),

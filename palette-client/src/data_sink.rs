@@ -107,12 +107,11 @@ impl DataSinks {
     #[post("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant, answer = "uid")]
     pub async fn create(&self, options: &DataSinkOptions) -> Result<String, Error>;
 
-    /// Replaces the settings of the audit log's data sink.
+    /// Updates the settings of the audit log's data sink.
     ///
-    /// To keep a value, read it with [`DataSinks::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
-    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn update(&self, options: &DataSinkOptions) -> Result<(), Error>;
 

@@ -46,12 +46,11 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn developer_credit(&self) -> Result<DeveloperCredit, Error>;
 
-    /// Replaces the quota for each user's virtual clusters.
+    /// Updates the quota for each user's virtual clusters.
     ///
-    /// To keep a value, read it with [`TenantSettings::developer_credit`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
-    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn set_developer_credit(&self, options: &DeveloperCreditOptions)
     -> Result<(), Error>;

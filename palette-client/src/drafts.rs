@@ -4,6 +4,8 @@ use sdk_transport::warning::warn;
 use serde_json::Value;
 
 use crate::Client;
+use sdk_transport::Error;
+use sdk_transport::definition::{Answer, CallArgs, invoke};
 
 /// The calls whose argument `profiles` attaches profiles to a cluster.
 pub(crate) const ATTACHING_CALLS: [&str; 3] = [
@@ -30,4 +32,19 @@ pub(crate) async fn warn_about_drafts(client: &Client, profiles: &Value) {
             ));
         }
     }
+}
+
+/// Runs a call for Python or Node.js, and warns if it has attached a profile with unpublished changes.
+///
+/// # Errors
+/// The errors of the call.
+pub async fn invoke_and_warn(client: Client, name: &str, given: CallArgs) -> Result<Answer, Error> {
+    if !ATTACHING_CALLS.contains(&name) {
+        return invoke(client, name, given).await;
+    }
+
+    let profiles = given.values().get("profiles").cloned().unwrap_or_default();
+    let answer = invoke(client.clone(), name, given).await?;
+    warn_about_drafts(&client.without_response_logs(), &profiles).await;
+    Ok(answer)
 }

@@ -52,7 +52,7 @@ pub struct EcrRegistrySpec {
 }
 
 /// The desired configuration of an ECR registry. Mirrors `v1EcrRegistry`.
-#[options]
+#[options(partial)]
 pub struct EcrRegistryOptions {
     /// The annotations of the ECR registry.
     #[wire("metadata/annotations")]
@@ -178,12 +178,11 @@ impl EcrRegistries {
         #[wire("?skipPackSync")] skip_sync: Option<bool>,
     ) -> Result<String, Error>;
 
-    /// Replaces a registry's settings.
+    /// Updates a registry's settings.
     ///
-    /// To keep a value, read it with [`EcrRegistries::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/ecr`.
-    #[replaces]
     #[put("/v1/registries/oci/{uid}/ecr")]
     pub async fn update(
         &self,

@@ -14,6 +14,7 @@ use crate::{Metadata, Reference, cluster::ClusterHandle};
 
 /// The polling interval.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
+const MAX_OUTAGE: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of polls without an event. The caller then gets an empty page, so that it can stop.
 const MAX_EMPTY_POLLS: u64 = 6;
 /// The API's maximum page size.
@@ -151,6 +152,28 @@ fn created_at_ms(event: &Event) -> i64 {
 }
 
 impl ClusterHandle {
+    /// Once the stream `has_begun`, it polls again during an outage.
+    async fn events_after_outage(
+        &self,
+        cursor: &EventCursor,
+        has_begun: bool,
+    ) -> Result<Vec<Event>, Error> {
+        let clock = self.client.clock();
+        let started = clock.now();
+        loop {
+            match self.events_since(cursor).await {
+                Err(error)
+                    if has_begun
+                        && (error.is_retryable() || error.is_unreadable_response())
+                        && clock.since(started) < MAX_OUTAGE =>
+                {
+                    clock.sleep(POLL_INTERVAL).await;
+                }
+                result => return result,
+            }
+        }
+    }
+
     async fn poll_new_events(&self, page: Option<String>) -> Result<Page<Event>, Error> {
         let mut cursor: EventCursor = page
             .and_then(|page| serde_json::from_str(&page).ok())
@@ -160,7 +183,9 @@ impl ClusterHandle {
             if cursor.polls + poll > 0 {
                 self.client.clock().sleep(POLL_INTERVAL).await;
             }
-            new_events = self.events_since(&cursor).await?;
+            new_events = self
+                .events_after_outage(&cursor, cursor.polls + poll > 0)
+                .await?;
             if !new_events.is_empty() {
                 break;
             }

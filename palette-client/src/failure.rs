@@ -147,6 +147,11 @@ fn is_about_pending_repave(message: &str) -> bool {
     message.to_ascii_lowercase().contains("repave is pending")
 }
 
+/// Returns whether Palette's router lacks the request's route, as another version of Palette may. Its code is the status.
+pub(crate) fn is_unknown_route(error: &sdk_transport::Error) -> bool {
+    matches!(error.server_code(), Some("404" | "405"))
+}
+
 fn classify_by_status(status: StatusCode) -> (ErrorKind, Retryability) {
     match status.as_u16() {
         401 => (ErrorKind::Unauthorized, Retryability::Never),

@@ -59,12 +59,11 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn fips(&self) -> Result<FipsSettings, Error>;
 
-    /// Replaces the non-FIPS features that the tenant allows.
+    /// Updates the non-FIPS features that the tenant allows.
     ///
-    /// To keep a value, read it with [`TenantSettings::fips`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
-    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn set_fips(&self, options: &FipsOptions) -> Result<(), Error>;
 }

@@ -132,7 +132,7 @@ pub struct GatewayAccountOptions {
 }
 
 /// The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`.
-#[options(finish = require_credentials)]
+#[options(finish = require_credentials, partial)]
 pub struct UpdateGatewayAccount {
     /// `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
     #[omissible]
@@ -153,7 +153,7 @@ pub struct UpdateGatewayAccount {
 }
 
 /// The configuration of the cluster that a gateway runs on. Mirrors `v1OverlordMaasCloudConfig`.
-#[options]
+#[options(partial)]
 pub struct GatewayConfigOptions {
     /// The MAAS DNS domain of the gateway's machines.
     #[wire("clusterConfig/domain")]
@@ -369,12 +369,11 @@ impl GatewayHandle {
     #[post("/v1/overlords/maas/{uid}/account", tenant, answer = "uid")]
     pub async fn create_account(&self, options: &GatewayAccountOptions) -> Result<String, Error>;
 
-    /// Replaces the gateway's own cloud account.
+    /// Updates the gateway's own cloud account.
     ///
-    /// To keep a value, read it with [`CloudAccountHandle::get`](crate::CloudAccountHandle::get), and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/account`.
-    #[replaces]
     #[put("/v1/overlords/maas/{uid}/account", tenant)]
     pub async fn update_account(&self, options: &UpdateGatewayAccount) -> Result<(), Error>;
 
@@ -391,21 +390,25 @@ impl GatewayHandle {
     #[post("/v1/overlords/maas/{uid}/cloudconfig", tenant, answer = "uid")]
     pub async fn create_config(&self, options: &GatewayConfigOptions) -> Result<String, Error>;
 
-    /// Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+    /// Updates the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
     /// nodes, use [`GatewayHandle::resize`].
     ///
-    /// To keep a value, read it with [`CloudConfigHandle::get`](crate::CloudConfigHandle::get), and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
     ///
     /// # Errors
     /// [`Forbidden`](crate::ErrorKind::Forbidden), with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes.
     /// [`BadRequest`](crate::ErrorKind::BadRequest), with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
-    #[replaces]
     pub async fn update_config(&self, options: &GatewayConfigOptions) -> Result<(), Error> {
         let checked = check_gateway_size(self, options.size).await;
         checked.map_err(|error| error.with_operation("gateway.update_config"))?;
-        self.send_config(options).await
+        if self.client.sends_whole_objects {
+            return self.send_config(options).await;
+        }
+        let whole = self.complete_config(options).await;
+        self.send_config(&whole.map_err(|error| error.with_operation("gateway.update_config"))?)
+            .await
     }
 
     #[put(

@@ -2,6 +2,7 @@
 
 use sdk_transport::{Error, ErrorKind, definition::calls};
 
+use crate::keeping::overlay;
 use crate::lifecycle_rules::check_gateway_size;
 use crate::{
     Cluster, ClusterProfileTemplate, ClusterSettings, GatewayConfigOptions, GatewayHandle,
@@ -55,6 +56,34 @@ impl GatewayHandle {
     }
 }
 
+impl GatewayHandle {
+    /// Returns the gateway's configuration with the options that the caller has set.
+    pub(crate) async fn complete_config(
+        &self,
+        given: &GatewayConfigOptions,
+    ) -> Result<GatewayConfigOptions, Error> {
+        let cluster_uid = self.get().await?.spec.spectro_cluster_uid;
+        if cluster_uid.is_empty() {
+            return Ok(given.clone());
+        }
+        let handle = self.client.tenant().cluster(&cluster_uid);
+        let cluster = handle.get().await?;
+        let config = handle.find_cloud_config().await?.get().await?.spec;
+        let Some(pool) = config.node_pools.last() else {
+            return Ok(given.clone());
+        };
+
+        if !pool.tags.is_empty() {
+            return Err(Error::invalid_input("cannot keep the gateway's machine tags, because this request has no field for them")
+                .with_hint("update the node pool of the gateway's cluster instead"));
+        }
+        overlay(
+            to_gateway_config(&cluster, &config.cluster_config, &pool.to_options()),
+            given,
+        )
+    }
+}
+
 impl NodePoolHandle {
     /// Sends the pool of a gateway's cluster, or else the gateway's whole cloud configuration with that pool.
     #[doc(hidden)]
@@ -63,7 +92,7 @@ impl NodePoolHandle {
         cluster_uid: &str,
         pool: &NodePoolOptions,
     ) -> Result<(), Error> {
-        let refusal = match self.update(pool).await {
+        let refusal = match self.send_pool(pool).await {
             Err(error) if is_refusal(&error) => error,
             sent => return sent,
         };
@@ -89,6 +118,8 @@ impl NodePoolHandle {
         let options = to_gateway_config(&cluster, &config, pool);
         let sent = self
             .client
+            .clone()
+            .sending_whole_objects()
             .gateway(gateway.uid())
             .update_config(&options)
             .await;

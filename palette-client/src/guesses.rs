@@ -48,7 +48,7 @@ pub const GUESSES: &[(Subject, &str, &str)] = &[
 
     (Member("cluster"), "abort cancel abort_provisioning cancel_provisioning", "{cluster(…).delete} aborts a cluster that is provisioning, and deletes any other; {driver.abort} refuses a running cluster"),
     (Member("cluster"), "destroy", "use {cluster(…).delete}"),
-    (Member("cluster"), "upgrade upgrade_kubernetes upgrade_profile set_profile set_profiles update_profile change_profile set_version set_kubernetes_version", "use {cluster(…).update_profiles} with the profile {\"uid\": \"NAME@NEW\", \"replaces\": \"NAME@OLD\"}, then {cluster(…).approve_repave} and {cluster(…).wait_nodes}"),
+    (Member("cluster"), "upgrade upgrade_kubernetes upgrade_profile set_profile set_profiles update_profile change_profile set_version set_kubernetes_version", "use {cluster(…).update_profiles} with the profile NAME@NEW, then {cluster(…).approve_repave} and {cluster(…).wait_nodes}"),
     (Member("cluster"), "add_profile attach_profile attach_profiles add_addon", "use {cluster(…).update_profiles}, which keeps the other profiles"),
     (Member("cluster"), "detach_profile detach_profiles remove_profile", "use {cluster(…).remove_profiles}"),
     (Member("cluster"), "status get_status health is_healthy is_ready", "use {cluster(…).state} for the state, {cluster(…).overview} for the health, or {driver.status} for both and the nodes"),
@@ -170,8 +170,7 @@ pub fn reject_option(operation: &str, name: &str) -> Result<(), Error> {
 
 /// The likely cause of an error of Palette whose own message does not name it: the operation, the kind and the advice.
 #[rustfmt::skip]
-const CAUSES: [(&str, ErrorKind, &str); 3] = [
-    ("cluster.update_profiles", ErrorKind::BadRequest, "to change an attached profile's version, pass {\"uid\": \"NAME@NEW\", \"replaces\": \"NAME@OLD\"}; {cluster(…).profiles} lists the attached versions"),
+const CAUSES: [(&str, ErrorKind, &str); 2] = [
     ("node_pool.delete", ErrorKind::NotFound, "list the cluster's pools with {cluster(…).node_pools}"),
     ("repave.get", ErrorKind::NotFound, "a cluster has a repave only after a change that replaces nodes and needs approval"),
 ];

@@ -131,7 +131,7 @@ pub struct HelmChartOptions {
 }
 
 /// The desired configuration of an existing Helm registry. Mirrors `v1HelmRegistry`.
-#[options]
+#[options(partial)]
 pub struct UpdateHelmRegistry {
     /// The annotations of the Helm registry.
     #[wire("metadata/annotations")]
@@ -220,12 +220,11 @@ impl HelmRegistries {
     #[post("/v1/registries/helm", answer = "uid")]
     pub async fn create(&self, options: &HelmRegistryOptions) -> Result<String, Error>;
 
-    /// Replaces a registry's settings.
+    /// Updates a registry's settings.
     ///
-    /// To keep a value, read it with [`HelmRegistries::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/registries/helm/{uid}`.
-    #[replaces]
     #[put("/v1/registries/helm/{uid}")]
     pub async fn update(
         &self,

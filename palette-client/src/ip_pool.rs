@@ -73,7 +73,7 @@ pub struct IpPoolStatus {
 
 /// The desired configuration of an IP pool. Set either a range (`start` and `end`) or a whole `subnet`. Mirrors
 /// `v1IpPoolInputEntity`.
-#[options]
+#[options(partial)]
 pub struct IpPoolOptions {
     /// The annotations of the IP pool.
     #[wire("metadata/annotations")]
@@ -125,12 +125,11 @@ impl IpPools {
     #[post("/v1/overlords/maas/{gateway_uid}/pools", tenant, answer = "uid")]
     pub async fn create(&self, options: &IpPoolOptions) -> Result<String, Error>;
 
-    /// Replaces an IP pool.
+    /// Updates an IP pool.
     ///
-    /// To keep a value, read it with [`IpPools::list`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
-    #[replaces]
     #[put("/v1/overlords/maas/{gateway_uid}/pools/{uid}", tenant)]
     pub async fn update(
         &self,

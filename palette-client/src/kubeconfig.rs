@@ -10,6 +10,7 @@ use sdk_transport::{
 };
 
 use crate::cluster::ClusterHandle;
+use crate::failure::is_unknown_route;
 
 /// A kubeconfig file. Prints as `***`; use [`Kubeconfig::expose`] to read it.
 #[derive(Clone, PartialEq, Eq)]
@@ -100,12 +101,21 @@ impl ClusterHandle {
 
     /// Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
     ///
-    /// Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
+    /// Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`. Palette 4.10 lacks that route, and returns
+    /// [`ClusterHandle::client_kubeconfig`] or, for a cluster without one, [`ClusterHandle::admin_kubeconfig`].
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) until the overview's `has_kube_config` is true.
     pub async fn kubeconfig(&self) -> Result<Kubeconfig, Error> {
-        Kubeconfig::from_response(&self.file().await?)
+        match self.file().await {
+            Err(error) if is_unknown_route(&error) => match self.client_kubeconfig().await {
+                Err(error) if error.kind() == crate::ErrorKind::NotFound => {
+                    self.admin_kubeconfig().await
+                }
+                result => result,
+            },
+            file => Kubeconfig::from_response(&file?),
+        }
     }
 
     #[get("/v1/spectroclusters/{uid}/assets/kubeconfig", called = "get")]
@@ -136,7 +146,7 @@ impl ClusterHandle {
         }
         error.with_hint(sdk_transport::message![
             "get the permission `cluster.adminKubeconfigDownload`, which editors and viewers lack, or download the OIDC kubeconfig with ",
-            self.uid.suggest(sdk_transport::Suggestion::ClusterCall("kubeconfig"))
+            self.uid.suggest(sdk_transport::Suggestion::ClusterCall("client_kubeconfig"))
         ])
     }
 }

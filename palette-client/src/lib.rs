@@ -112,6 +112,7 @@ pub mod guesses;
 mod health;
 mod helm_registry;
 mod ip_pool;
+mod keeping;
 mod kubeconfig;
 mod lifecycle_rules;
 mod local_fields;
@@ -142,8 +143,6 @@ mod rate;
 mod rbac;
 mod reading;
 mod registry;
-#[doc(hidden)]
-pub mod removed_settings;
 mod repave;
 #[doc(hidden)]
 pub mod replacing;
@@ -419,46 +418,20 @@ pub use workspace_role::{
 /// The calls that clear the values which they omit, as `Class.function`.
 #[doc(hidden)]
 pub const REPLACING_CALLS: &[&[&str]] = &[
-    BackupLocations::REPLACING_CALLS,
-    BasicOciRegistries::REPLACING_CALLS,
     CloudAccountHandle::REPLACING_CALLS,
-    CloudConfigHandle::REPLACING_CALLS,
     ClusterGroups::REPLACING_CALLS,
-    ClusterHandle::REPLACING_BACKUP_CALLS,
-    ClusterHandle::REPLACING_CLUSTER_SETTINGS_CALLS,
     ClusterHandle::REPLACING_NAMESPACE_CALLS,
     ClusterHandle::REPLACING_PROFILE_CALLS,
     ClusterHandle::REPLACING_RBAC_CALLS,
-    ClusterHandle::REPLACING_SCAN_CALLS,
-    ClusterProfileHandle::REPLACING_CALLS,
     ClusterProfileHandle::REPLACING_PROFILE_VARIABLE_CALLS,
     ClusterTemplates::REPLACING_CALLS,
-    DataSinks::REPLACING_CALLS,
-    EcrRegistries::REPLACING_CALLS,
-    GatewayHandle::REPLACING_CALLS,
-    HelmRegistries::REPLACING_CALLS,
-    IpPools::REPLACING_CALLS,
-    MaintenancePolicies::REPLACING_CALLS,
-    NodePoolHandle::REPLACING_CALLS,
     ProjectMacros::REPLACING_CALLS,
     Projects::REPLACING_ALERT_CALLS,
-    Projects::REPLACING_CALLS,
-    Roles::REPLACING_CALLS,
-    SplunkSinks::REPLACING_CALLS,
-    SshKeys::REPLACING_CALLS,
-    TagFilters::REPLACING_CALLS,
     Teams::REPLACING_CALLS,
     Teams::REPLACING_WORKSPACE_ROLE_CALLS,
     TenantMacros::REPLACING_CALLS,
-    TenantSettings::REPLACING_CALLS,
-    TenantSettings::REPLACING_DEVELOPER_CREDIT_CALLS,
-    TenantSettings::REPLACING_FIPS_CALLS,
-    TenantSettings::REPLACING_LOGIN_BANNER_CALLS,
-    TenantSettings::REPLACING_PASSWORD_POLICY_CALLS,
     Users::REPLACING_CALLS,
     Users::REPLACING_WORKSPACE_ROLE_CALLS,
-    Workspaces::REPLACING_BACKUP_CALLS,
-    Workspaces::REPLACING_CALLS,
 ];
 
 /// The definitions of all calls, grouped by resource. The language bindings, reference pages and tests are generated
@@ -546,3 +519,5 @@ pub const CALLS: &[&definition::Block<Client>] = &[
 #[cfg(doctest)]
 #[doc = include_str!("../README.md")]
 struct Readme;
+#[doc(hidden)]
+pub use drafts::invoke_and_warn;

@@ -50,12 +50,11 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn login_banner(&self) -> Result<LoginBanner, Error>;
 
-    /// Replaces the login banner.
+    /// Updates the login banner.
     ///
-    /// To keep a value, read it with [`TenantSettings::login_banner`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
-    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn set_login_banner(&self, options: &LoginBannerOptions) -> Result<(), Error>;
 }

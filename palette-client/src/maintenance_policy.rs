@@ -76,7 +76,7 @@ pub struct TemplateUse {
 }
 
 /// The desired configuration of a maintenance policy. Mirrors `v1SpcPolicyEntity`.
-#[options]
+#[options(partial)]
 pub struct MaintenancePolicyOptions {
     /// The annotations of the maintenance policy.
     #[wire("metadata/annotations")]
@@ -141,12 +141,11 @@ impl MaintenancePolicies {
     #[post("/v1/spcPolicies/maintenance", answer = "uid")]
     pub async fn create(&self, options: &MaintenancePolicyOptions) -> Result<String, Error>;
 
-    /// Replaces a maintenance policy.
+    /// Updates a maintenance policy.
     ///
-    /// To keep a value, read it with [`MaintenancePolicies::list`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
-    #[replaces]
     #[put("/v1/spcPolicies/maintenance/{uid}")]
     pub async fn update(
         &self,

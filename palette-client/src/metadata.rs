@@ -77,7 +77,7 @@ pub fn labels_from_tags(
 }
 
 /// The name, labels and annotations of a workspace or cluster group. Mirrors `v1ObjectMeta`.
-#[options]
+#[options(partial)]
 pub struct MetadataOptions {
     /// The annotations of the resource. The `description` annotation holds its description.
     pub annotations: BTreeMap<String, String>,

@@ -146,12 +146,11 @@ impl ClusterHandle {
         self.replace_namespace_limits(&options).await
     }
 
-    /// Replaces the resource quota of one namespace. An omitted limit is removed.
+    /// Updates the resource quota of one namespace.
     ///
-    /// To keep a value, read it with [`ClusterHandle::namespace_limits`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
-    #[replaces]
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces/{namespace}",
         called = "update_limits"

@@ -10,7 +10,9 @@ use sdk_transport::{
 };
 use serde_json::{Map, Value, json};
 
+use crate::keeping::overlay;
 use crate::{CloudConfig, CloudConfigHandle, Cluster, IpRange, NameServers, Reference};
+use sdk_transport::definition::GivenFields;
 
 /// The rolling update strategy of a node pool. Mirrors `v1UpdateStrategy.type`.
 #[open_enum]
@@ -202,7 +204,7 @@ pub struct NetworkAddresses {
 ///     .zones(["az1", "az2"])
 ///     .update_strategy(UpdateStrategyType::ContractFirst);
 /// ```
-#[options(finish = require_size_and_add_defaults)]
+#[options(finish = require_size_and_add_defaults, partial)]
 pub struct NodePoolOptions {
     /// The name of the node pool. Unique within the cluster.
     #[wire("poolConfig/name")]
@@ -427,6 +429,7 @@ impl NodePool {
             kubeadm_configuration: self.override_kubeadm_configuration.clone(),
             cluster_api_configuration: self.cluster_api_configuration.clone(),
             health_check_configuration: self.health_check_configuration.clone(),
+            given: GivenFields::ALL,
             ..NodePoolOptions::default()
         };
 
@@ -543,19 +546,31 @@ impl NodePoolHandle {
         }
     }
 
-    /// Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change only
-    /// some settings, use [`ClusterHandle::update_node_pool`](crate::ClusterHandle::update_node_pool). Otherwise, start
-    /// from the values that [`NodePoolHandle::get`] returns.
-    ///
-    /// To keep a value, read it with [`NodePoolHandle::get`], and pass it back with your edits.
+    /// Updates the node pool. The settings that you omit keep their values. A change to the machines' requirements replaces
+    /// the pool's nodes.
     ///
     /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) while the cluster is being provisioned.
-    #[replaces]
-    #[put("/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}")]
-    pub async fn update(&self, options: &NodePoolOptions) -> Result<(), Error>;
+    pub async fn update(&self, options: &NodePoolOptions) -> Result<(), Error> {
+        if self.client.sends_whole_objects {
+            return self.send_pool(options).await;
+        }
+        let stored = self.get().await?;
+        let stored = match options.size {
+            Some(size) => stored.resized(size),
+            None => stored,
+        };
+        self.send_pool(&overlay(stored.to_options(), options)?)
+            .await
+    }
+
+    #[put(
+        "/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}",
+        called = "update"
+    )]
+    pub(crate) async fn send_pool(&self, options: &NodePoolOptions) -> Result<(), Error>;
 
     /// Deletes the node pool and releases its machines. The control plane pool cannot be deleted.
     ///
@@ -571,6 +586,6 @@ impl NodePoolHandle {
     /// The same errors as [`NodePoolHandle::get`] and [`NodePoolHandle::update`].
     pub async fn resize(&self, size: u32) -> Result<(), Error> {
         let pool = self.get().await?;
-        self.update(&pool.resized(size).to_options()).await
+        self.send_pool(&pool.resized(size).to_options()).await
     }
 }

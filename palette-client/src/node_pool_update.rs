@@ -109,7 +109,7 @@ impl ClusterHandle {
         if edited == current.to_options() {
             return Ok(());
         }
-        handle.update(&edited).await
+        handle.send_pool(&edited).await
     }
 }
 

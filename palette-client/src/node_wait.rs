@@ -58,10 +58,43 @@ impl ClusterHandle {
 }
 
 impl ClusterHandle {
-    async fn read_nodes(&self, cluster: Cluster) -> Result<Snapshot, Error> {
-        let config = self
-            .client
-            .cloud_config(require_cloud_config_uid(&cluster)?);
+    /// Describes the pools that do not have their size in ready nodes, if there are any.
+    pub(crate) async fn describe_unsettled_pools(
+        &self,
+        cluster: Cluster,
+        overview: &ClusterOverview,
+    ) -> Result<Option<String>, Error> {
+        let has_maas_pools =
+            cluster.spec.cloud_type.is_empty() || cluster.spec.cloud_type == "maas";
+        let Some(config_uid) = cluster.cloud_config_uid().filter(|_| has_maas_pools) else {
+            return Ok(None);
+        };
+        let (pools, nodes) = match self.read_pools(config_uid).await {
+            Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::Scope) => {
+                warn(&format!(
+                    "not verified: whether each pool has its size in ready nodes: {}",
+                    error.message()
+                ));
+                return Ok(None);
+            }
+            read => read?,
+        };
+        let snapshot = Snapshot {
+            timeline: Timeline::new(&cluster),
+            cluster,
+            pools,
+            nodes,
+            overview: Some(overview.clone()),
+        };
+        let unsettled = snapshot
+            .pools
+            .iter()
+            .filter_map(|pool| snapshot.describe_unsettled(pool));
+        Ok(unsettled.reduce(|first, next| format!("{first}; {next}")))
+    }
+
+    async fn read_pools(&self, config_uid: &str) -> Result<(Vec<NodePool>, Vec<Machine>), Error> {
+        let config = self.client.cloud_config(config_uid);
         let pools = config.node_pools().await?;
 
         let mut nodes = Vec::new();
@@ -76,6 +109,12 @@ impl ClusterHandle {
             }
         }
         nodes.retain(|node| node.state() != Some(&MachineState::Deleted));
+
+        Ok((pools, nodes))
+    }
+
+    async fn read_nodes(&self, cluster: Cluster) -> Result<Snapshot, Error> {
+        let (pools, nodes) = self.read_pools(require_cloud_config_uid(&cluster)?).await?;
 
         // The overview has a lower rate limit.
         let lacks_readiness = nodes.iter().any(|node| reported_readiness(node).is_none());

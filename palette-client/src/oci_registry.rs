@@ -57,7 +57,7 @@ pub enum OciContent {
 }
 
 /// The desired configuration of an OCI registry that uses basic authentication. Mirrors `v1BasicOciRegistry`.
-#[options]
+#[options(partial)]
 pub struct BasicOciRegistryOptions {
     /// The annotations of the OCI registry.
     #[wire("metadata/annotations")]
@@ -198,12 +198,11 @@ impl BasicOciRegistries {
         #[wire("?skipPackSync")] skip_sync: Option<bool>,
     ) -> Result<String, Error>;
 
-    /// Replaces a registry's settings.
+    /// Updates a registry's settings.
     ///
-    /// To keep a value, read it with [`BasicOciRegistries::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/basic`.
-    #[replaces]
     #[put("/v1/registries/oci/{uid}/basic")]
     pub async fn update(
         &self,

@@ -78,7 +78,7 @@ pub struct PasswordPolicyOptions {
 
 /// Palette requires a flag that selects between the regular expression and the numeric rules.
 fn set_is_regex(_: &Map<String, Value>, body: &mut Map<String, Value>) -> Result<(), Problem> {
-    let is_regex = body.contains_key("regex");
+    let is_regex = body.get("regex").is_some_and(|regex| regex != "");
     body.insert("isRegex".to_owned(), is_regex.into());
     Ok(())
 }
@@ -91,12 +91,11 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/password/policy", tenant)]
     pub async fn password_policy(&self) -> Result<PasswordPolicy, Error>;
 
-    /// Replaces the password policy.
+    /// Updates the password policy.
     ///
-    /// To keep a value, read it with [`TenantSettings::password_policy`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `POST /v1/tenants/{tenantUid}/password/policy`.
-    #[replaces]
     #[post("/v1/tenants/{tenant_uid}/password/policy", tenant, idempotent)]
     pub async fn set_password_policy(&self, options: &PasswordPolicyOptions) -> Result<(), Error>;
 }

@@ -18,7 +18,7 @@ pub enum ClusterResourceMode {
 }
 
 /// The schedule, content and location of a cluster's backups. Mirrors `v1ClusterBackupConfig`.
-#[options(finish = default_to_all_disks)]
+#[options(finish = default_to_all_disks, partial)]
 pub struct BackupPolicy {
     /// The prefix for backup names.
     #[wire("backupPrefix")]
@@ -88,7 +88,7 @@ pub struct ScanPolicy {
 }
 
 /// The OS patching schedule for the nodes. Mirrors `v1OsPatchConfig`.
-#[options]
+#[options(partial)]
 pub struct OsPatchPolicy {
     /// Whether to patch a node when it first boots.
     #[wire("patchOnBoot")]

@@ -142,7 +142,7 @@ pub struct ProjectCleanUp {
 }
 
 /// The desired configuration of a project. Mirrors `v1ProjectEntity`.
-#[options]
+#[options(partial)]
 pub struct ProjectOptions {
     /// The annotations of the project. The `description` annotation holds its description.
     #[wire("metadata/annotations")]
@@ -238,12 +238,11 @@ impl Projects {
     #[post("/v1/projects", tenant, answer = "uid")]
     pub async fn create(&self, options: &ProjectOptions) -> Result<String, Error>;
 
-    /// Replaces a project's name, labels, users and teams.
+    /// Updates a project's name, labels, users and teams.
     ///
-    /// To keep a value, read it with [`Projects::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/projects/{uid}`.
-    #[replaces]
     #[put("/v1/projects/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -274,12 +273,11 @@ impl Projects {
         #[of(Project)] uid: &str,
     ) -> Result<ProjectClusterSettings, Error>;
 
-    /// Replaces the settings for the remediation of unhealthy nodes in a project.
+    /// Updates the settings for the remediation of unhealthy nodes in a project.
     ///
-    /// To keep a value, read it with [`Projects::cluster_settings`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
-    #[replaces]
     #[put(
         "/v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant

@@ -100,5 +100,7 @@ sdk_transport::properties! {
     has_unpublished_changes: bool = ClusterProfile, ClusterProfileSummary;
     /// The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
     kubernetes_version: Option<String> =
-        Cluster, ClusterSummary, ClusterOverview, ClusterProfile, ClusterProfileSummary, AttachedProfile;
+        Cluster, ClusterOverview, ClusterProfile, ClusterProfileSummary, AttachedProfile;
+    /// The version of the Kubernetes pack, such as `1.33.4`. A list may omit it for a cluster with add-ons: then get the cluster, and use its version.
+    kubernetes_version: Option<String> = ClusterSummary;
 }

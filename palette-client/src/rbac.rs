@@ -188,12 +188,11 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "get")]
     pub async fn rbac(&self, #[of(Rbac)] rbac: &str) -> Result<Rbac, Error>;
 
-    /// Replaces one set of role bindings on the cluster.
+    /// Updates one set of role bindings on the cluster.
     ///
-    /// To keep a value, read it with [`ClusterHandle::rbac`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
-    #[replaces]
     #[put("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "update")]
     pub async fn update_rbac(
         &self,

@@ -8,30 +8,14 @@ use crate::guesses::render_advice;
 
 /// The ways to change one setting and keep the others.
 #[rustfmt::skip]
-const SAFE_WAYS: [(&str, &str); 11] = [
-    ("CloudAccountHandle.update", "use {cloud_account(…).rename} or {cloud_account(…).replace_key}"),
-    ("CloudConfigHandle.update", "use {cloud_config(…).set_ssh_keys} or {cloud_config(…).set_ntp_servers}"),
+const SAFE_WAYS: [(&str, &str); 4] = [
     ("ClusterHandle.replace_profiles", "use {cluster(…).update_profiles}"),
-    ("ClusterHandle.update_metadata", "use {cluster(…).update}"),
     ("ClusterProfileHandle.replace_variables", "use {cluster_profile(…).update_variables}"),
-    ("ClusterProfileHandle.update", "use {cluster_profile(…).update_pack} or {cluster_profile(…).add_pack}"),
-    ("GatewayHandle.update_account", "use {cloud_account(…).replace_key} on the gateway's account"),
-    ("GatewayHandle.update_config", "use {gateway(…).resize}, or edit the gateway's document and use {driver.apply}"),
-    ("NodePoolHandle.update", "use {cluster(…).update_node_pool}"),
     ("ProjectMacros.replace", "use {project_macros.update}"),
     ("TenantMacros.replace", "use {tenant_macros.update}"),
 ];
 
-/// The calls that read a value under another name than the call that replaces it.
-const READERS: [(&str, &str); 5] = [
-    ("ClusterHandle.set_backup_policy", "backups"),
-    ("ClusterHandle.set_scan_policy", "scan_schedule"),
-    ("Projects.set_remediation", "cluster_settings"),
-    ("TenantSettings.set_remediation", "clusters"),
-    ("Workspaces.set_backup_policy", "backups"),
-];
-
-/// Returns whether a call, such as `Projects.update`, resets the values that it omits.
+/// Returns whether a call, such as `TenantMacros.replace`, resets the values that it omits.
 pub fn replaces(name: &str) -> bool {
     crate::REPLACING_CALLS
         .iter()
@@ -43,11 +27,6 @@ pub fn find_reader(name: &str) -> Option<String> {
     let call = &find::<Client>(name).ok()?.1.definition;
     let (class, function) = name.split_once('.').filter(|_| replaces(name))?;
     let part = function.split_once('_').map_or("", |(_, part)| part);
-    let part = READERS
-        .iter()
-        .find(|(written, _)| *written == name)
-        .map_or(part, |(_, read)| read);
-
     let has_arguments = |reader: &String| {
         find::<Client>(reader).is_ok_and(|(_, entry)| {
             let mut arguments = entry.definition.fields();

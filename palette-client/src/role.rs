@@ -60,7 +60,7 @@ pub struct RoleStatus {
 }
 
 /// The desired configuration of a role. Mirrors `v1Role`.
-#[options]
+#[options(partial)]
 pub struct RoleOptions {
     /// The annotations of the role.
     #[wire("metadata/annotations")]
@@ -132,7 +132,7 @@ pub struct ResourceRoles {
 
 /// An assignment of resource roles, which apply only to resources that match tag filters. Mirrors
 /// `v1ResourceRolesUpdateEntity`.
-#[options]
+#[options(partial)]
 pub struct ResourceRolesOptions {
     /// The UIDs of the tag filters that select the resources.
     #[wire("filterRefs")]
@@ -182,12 +182,11 @@ impl Roles {
     #[post("/v1/roles", tenant, answer = "uid")]
     pub async fn create(&self, options: &RoleOptions) -> Result<String, Error>;
 
-    /// Replaces a role.
+    /// Updates a role.
     ///
-    /// To keep a value, read it with [`Roles::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/roles/{uid}`.
-    #[replaces]
     #[put("/v1/roles/{uid}", tenant)]
     pub async fn update(&self, #[of(Role)] uid: &str, options: &RoleOptions) -> Result<(), Error>;
 

@@ -143,10 +143,9 @@ impl ClusterHandle {
     )]
     async fn scan_config(&self) -> Result<ScanSchedule, Error>;
 
-    /// Replaces all of the cluster's compliance scan schedules.
+    /// Updates the cluster's compliance scan schedules. An empty schedule turns its scan off.
     ///
-    /// To keep a value, read it with [`ClusterHandle::scan_schedule`], and pass it back with your edits.
-    #[replaces]
+    /// The settings that you omit keep their values.
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {
         match self.update_scan_policy(policy).await {
             Err(error) if is_palette_not_found(&error) => {

@@ -13,6 +13,7 @@ use sdk_transport::{
 };
 use serde_json::Value;
 
+use crate::failure::is_unknown_route;
 use crate::{Client, client::API_KEY_HEADER};
 
 /// The session lifetime if the token has no expiry.
@@ -26,6 +27,8 @@ pub struct SessionToken {
     pub token: Option<Secret>,
     /// Whether multi-factor authentication is required.
     pub is_mfa: bool,
+    /// Whether the user must register a passkey: `required`, `grace` or `none`.
+    pub mfa_enrollment: Option<String>,
 }
 
 /// The credentials that authenticate calls.
@@ -151,11 +154,27 @@ impl Client {
         #[wire("org")] organization: Option<&str>,
     ) -> Result<SessionToken, Error>;
 
-    #[get("/v1/auth/refresh/{token}?setCookie=false", anonymous, tenant)]
-    async fn refresh(&self, token: &str) -> Result<SessionToken, Error>;
+    #[post("/v1/auth/refresh", anonymous, tenant, reading, called = "refresh")]
+    async fn refresh_by_body(&self, token: &Secret) -> Result<SessionToken, Error>;
+
+    #[get(
+        "/v1/auth/refresh/{token}?setCookie=false",
+        anonymous,
+        tenant,
+        called = "refresh"
+    )]
+    async fn refresh_by_url(&self, token: &str) -> Result<SessionToken, Error>;
 }
 
 impl Client {
+    /// Only a Palette older than 4.10 gets the token in a URL.
+    async fn refresh(&self, token: &str) -> Result<SessionToken, Error> {
+        match self.refresh_by_body(&Secret::new(token)).await {
+            Err(error) if is_unknown_route(&error) => self.refresh_by_url(token).await,
+            result => result,
+        }
+    }
+
     async fn begin_session(&self, log_in: &LoginCredentials) -> Result<Token, Error> {
         let organization = log_in.organization.as_deref();
         let response = self
@@ -165,7 +184,8 @@ impl Client {
     }
 
     fn token_from_response(&self, response: SessionToken) -> Result<Token, Error> {
-        if response.is_mfa {
+        // Until the user has registered a passkey, such a session can do nothing else.
+        if response.is_mfa || response.mfa_enrollment.as_deref() == Some("required") {
             return Err(Error::new(
                 ErrorKind::Unauthorized,
                 "cannot log in with a password: the account requires multi-factor authentication",

@@ -135,12 +135,11 @@ impl SplunkSinks {
     #[post("/v1/tenants/{tenant_uid}/datasinks/splunk", tenant, answer = "uid")]
     pub async fn create(&self, options: &SplunkSinkOptions) -> Result<String, Error>;
 
-    /// Replaces a Splunk sink.
+    /// Updates a Splunk sink.
     ///
-    /// To keep a value, read it with [`SplunkSinks::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
-    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn update(
         &self,

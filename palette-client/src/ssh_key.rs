@@ -66,12 +66,11 @@ impl SshKeys {
     #[post("/v1/users/assets/sshkeys", answer = "uid")]
     pub async fn create(&self, options: &SshKeyOptions) -> Result<String, Error>;
 
-    /// Replaces an SSH key. Existing clusters keep the old key.
+    /// Updates an SSH key. Existing clusters keep the old key.
     ///
-    /// To keep a value, read it with [`SshKeys::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/users/assets/sshkeys/{uid}`.
-    #[replaces]
     #[put("/v1/users/assets/sshkeys/{uid}")]
     pub async fn update(
         &self,

@@ -79,7 +79,7 @@ pub enum Conjunction {
 }
 
 /// The desired configuration of a tag filter. Mirrors `v1TagFilter`.
-#[options]
+#[options(partial)]
 pub struct TagFilterOptions {
     /// The name of the tag filter.
     #[wire("metadata/name")]
@@ -126,12 +126,11 @@ impl TagFilters {
     #[post("/v1/filters/tag", tenant, answer = "uid")]
     pub async fn create(&self, options: &TagFilterOptions) -> Result<String, Error>;
 
-    /// Replaces a tag filter.
+    /// Updates a tag filter.
     ///
-    /// To keep a value, read it with [`TagFilters::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/filters/tag/{uid}`.
-    #[replaces]
     #[put("/v1/filters/tag/{uid}", tenant)]
     pub async fn update(
         &self,

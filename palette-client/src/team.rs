@@ -33,7 +33,7 @@ pub struct TeamSpec {
 }
 
 /// The desired configuration of a team. Mirrors `v1Team`.
-#[options]
+#[options(partial)]
 pub struct TeamOptions {
     /// The annotations of the team.
     #[wire("metadata/annotations")]
@@ -92,12 +92,11 @@ impl Teams {
     #[post("/v1/teams", tenant, answer = "uid")]
     pub async fn create(&self, options: &TeamOptions) -> Result<String, Error>;
 
-    /// Replaces a team.
+    /// Updates a team.
     ///
-    /// To keep a value, read it with [`Teams::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/teams/{uid}`.
-    #[replaces]
     #[put("/v1/teams/{uid}", tenant)]
     pub async fn update(&self, #[of(Team)] uid: &str, options: &TeamOptions) -> Result<(), Error>;
 
@@ -159,12 +158,11 @@ impl Teams {
         options: &ResourceRolesOptions,
     ) -> Result<(), Error>;
 
-    /// Replaces one of the team's resource role assignments.
+    /// Updates one of the team's resource role assignments.
     ///
-    /// To keep a value, read it with [`Teams::resource_roles`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
-    #[replaces]
     #[patch("/v1/teams/{uid}/resourceRoles/{resource_roles}", tenant)]
     pub async fn update_resource_roles(
         &self,

@@ -18,7 +18,7 @@ pub struct RemediationSettings {
 
 /// The desired settings for node auto-remediation, which replaces unhealthy nodes automatically. Mirrors
 /// `v1NodesAutoRemediationSettings`.
-#[options]
+#[options(partial)]
 pub struct RemediationOptions {
     /// Whether auto-remediation is turned off, so that unhealthy nodes are not replaced.
     #[wire("disableNodesAutoRemediation")]
@@ -86,12 +86,11 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/clusterSettings", tenant)]
     pub async fn clusters(&self) -> Result<TenantClusterSettings, Error>;
 
-    /// Replaces the settings for the remediation of unhealthy nodes across the tenant.
+    /// Updates the settings for the remediation of unhealthy nodes across the tenant.
     ///
-    /// To keep a value, read it with [`TenantSettings::clusters`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
-    #[replaces]
     #[put(
         "/v1/tenants/{tenant_uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant

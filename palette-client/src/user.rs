@@ -6,6 +6,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
+use crate::failure::is_unknown_route;
 use crate::{
     Client, Metadata, ProjectRoles, ProjectRolesOptions, Reference, ResourceRoles,
     ResourceRolesOptions, Role,
@@ -151,7 +152,7 @@ pub struct UserOptions {
 }
 
 /// The desired configuration of a user. Mirrors `v1UserUpdateEntity`.
-#[options]
+#[options(partial)]
 pub struct UpdateUser {
     /// The name of the user.
     #[wire("metadata/name")]
@@ -222,9 +223,19 @@ impl Users {
 
     /// Searches for users. The results include their roles, teams and projects.
     ///
-    /// Calls `POST /v1/users/summary`.
-    #[post("/v1/users/summary", tenant, reading)]
-    pub async fn search(&self, filter: &UserSearch) -> Result<List<UserSummary>, Error>;
+    /// Calls `POST /v2/users/summary`, or `POST /v1/users/summary` before Palette 4.10.
+    pub async fn search(&self, filter: &UserSearch) -> Result<List<UserSummary>, Error> {
+        match self.search_pages(filter).await {
+            Err(error) if is_unknown_route(&error) => self.search_at_once(filter).await,
+            result => result,
+        }
+    }
+
+    #[post("/v2/users/summary", tenant, reading, called = "search")]
+    fn search_pages(&self, filter: &UserSearch) -> Pager<UserSummary>;
+
+    #[post("/v1/users/summary", tenant, reading, called = "search")]
+    async fn search_at_once(&self, filter: &UserSearch) -> Result<List<UserSummary>, Error>;
 
     /// Gets a user.
     ///
@@ -238,12 +249,11 @@ impl Users {
     #[post("/v1/users", tenant, answer = "uid")]
     pub async fn create(&self, options: &UserOptions) -> Result<String, Error>;
 
-    /// Replaces a user's name, email address and roles.
+    /// Updates a user's name, email address and roles.
     ///
-    /// To keep a value, read it with [`Users::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/users/{uid}`.
-    #[replaces]
     #[put("/v1/users/{uid}", tenant)]
     pub async fn update(
         &self,

@@ -306,7 +306,7 @@ pub struct WorkspaceClusterLimits {
 }
 
 /// The desired clusters, namespaces and quotas of a workspace. Mirrors `v1WorkspaceClusterNamespacesEntity`.
-#[options(finish = always_send_lists)]
+#[options(finish = always_send_lists, partial)]
 pub struct UpdateWorkspace {
     /// The complete list of clusters. An empty list removes all clusters from the workspace.
     #[wire("clusterRefs")]
@@ -366,12 +366,11 @@ impl Workspaces {
     #[post("/v1/workspaces", answer = "uid")]
     pub async fn create(&self, options: &WorkspaceOptions) -> Result<String, Error>;
 
-    /// Replaces a workspace's clusters, namespaces and quotas.
+    /// Updates a workspace's clusters, namespaces and quotas.
     ///
-    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
-    #[replaces]
     #[put("/v1/workspaces/{uid}/clusterNamespaces")]
     pub async fn update(
         &self,
@@ -379,12 +378,11 @@ impl Workspaces {
         options: &UpdateWorkspace,
     ) -> Result<(), Error>;
 
-    /// Replaces a workspace's name, labels and annotations.
+    /// Updates a workspace's name, labels and annotations.
     ///
-    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/meta`.
-    #[replaces]
     #[put("/v1/workspaces/{uid}/meta")]
     pub async fn update_metadata(
         &self,
@@ -408,12 +406,11 @@ impl Workspaces {
         options: &RbacOptions,
     ) -> Result<String, Error>;
 
-    /// Replaces a set of role bindings in a workspace.
+    /// Updates a set of role bindings in a workspace.
     ///
-    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
+    /// The settings that you omit keep their values.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
-    #[replaces]
     #[put("/v1/workspaces/{uid}/clusterRbacs/{rbac}")]
     pub async fn update_rbac(
         &self,

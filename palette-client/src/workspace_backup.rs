@@ -132,7 +132,7 @@ pub struct WorkspaceBackupContent {
 }
 
 /// The schedule, content and clusters of a workspace's backups. Mirrors `v1WorkspaceBackupConfigEntity`.
-#[options(finish = default_to_all_clusters)]
+#[options(finish = default_to_all_clusters, partial)]
 pub struct WorkspaceBackupPolicy {
     /// The schedule and content of the backups.
     #[wire("backupConfig")]
@@ -169,10 +169,9 @@ impl Workspaces {
     #[get("/v1/workspaces/{uid}/backup", called = "backups")]
     async fn backups_of(&self, uid: &str) -> Result<WorkspaceBackups, Error>;
 
-    /// Replaces a workspace's whole backup policy: its schedule and its content.
+    /// Updates a workspace's whole backup policy: its schedule and its content.
     ///
-    /// To keep a value, read it with [`Workspaces::backups`], and pass it back with your edits.
-    #[replaces]
+    /// The settings that you omit keep their values.
     pub async fn set_backup_policy(
         &self,
         #[of(Workspace)] uid: &str,

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # The crate compiles without warnings with no feature, and with each single feature.
+# Its results do not depend on serde_json's features.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 features=$(sed -nE '/^\[features\]/,/^\[dependencies\]/s/^([a-z-]+) = .*/\1/p' palette-maas/Cargo.toml)
@@ -12,3 +13,4 @@ for feature in "" $features "maas-api,lifecycle"; do
         exit 1
     fi
 done
+env -u RUSTC_WORKSPACE_WRAPPER cargo test --locked --quiet --package palette-maas-tests --features unified-json --test unified_features

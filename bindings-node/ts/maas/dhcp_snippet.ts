@@ -85,7 +85,7 @@ export interface UpdateDhcpSnippet {
 /** Manages DHCP snippets, which are custom fragments of `dhcpd.conf`. */
 export class DhcpSnippets extends Calls {
   /**
-   * Lists all DHCP snippets.
+   * Lists all DHCP snippets. Supported up to version 3.8.
    *
    * @throws The errors that any API call can return.
    */
@@ -94,7 +94,7 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Gets a DHCP snippet.
+   * Gets a DHCP snippet. Supported up to version 3.8.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */
@@ -103,7 +103,8 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
+   * Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator. Supported up to version
+   * 3.8.
    *
    * @throws `BAD_REQUEST` if the DHCP server rejects the snippet.
    */
@@ -134,7 +135,7 @@ export class DhcpSnippets extends Calls {
 
   /**
    * Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
-   * `-1`. Requires an administrator.
+   * `-1`. Requires an administrator. Supported up to version 3.8.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */
@@ -147,7 +148,7 @@ export class DhcpSnippets extends Calls {
   }
 
   /**
-   * Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
+   * Deletes a DHCP snippet. Returns whether it existed. Requires an administrator. Supported up to version 3.8.
    *
    * @throws `NOT_FOUND` if there is no such dhcp snippet.
    */

@@ -1,7 +1,7 @@
 // Made by `make generate` from the definitions in maas-client.
 
 import { BorrowCalls } from '../borrow.js';
-import { type AnyCase, type CallOptions, Calls, type Endless, type List, type Many, type Secret, type WaitOptions, definite, definiteWithin, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Endless, type List, type Many, type Secret, type WaitOptions, definite, definiteWithin, deliberate, named } from '../calls.js';
 import type { Bcache, CacheMode } from './bcache.js';
 import type { BlockDevice } from './block_device.js';
 import type { CacheSet } from './cache_set.js';
@@ -500,7 +500,10 @@ export interface DeployCheck {
 export interface DeployOptions {
   /** The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image. */
   distro_series?: string | undefined;
-  /** Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`. */
+  /**
+   * Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`, which must
+   * be set too.
+   */
   osystem?: string | undefined;
   /** The kernel to deploy, such as `ga-22.04`. */
   hwe_kernel?: string | undefined;
@@ -1439,7 +1442,8 @@ export class MachineHandle extends Calls {
    * `MachineHandle.waitReleased`.
    *
    * @throws `FORBIDDEN` if the machine is locked or belongs to another user. `STATE_CONFLICT` if its status does not
-   * allow a release. With `wait`, also the errors of `MachineHandle.waitReleased`.
+   * allow a release. `INVALID_INPUT` for an erasure of a Ready or Releasing machine, which MAAS would skip. With
+   * `wait`, also the errors of `MachineHandle.waitReleased`.
    */
   async release(options?: AnyCase<ReleaseOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.release', {}, options, call);
@@ -1470,7 +1474,8 @@ export class MachineHandle extends Calls {
    * Powers off the machine. Returns `null` if MAAS cannot control its power because the power type is `manual`.
    * Requires the owner or an administrator.
    *
-   * @throws `FORBIDDEN` if the machine is locked. `UNAVAILABLE` if the BMC is unreachable.
+   * @throws `FORBIDDEN` if the machine is locked. `UNAVAILABLE` if the BMC is unreachable. `INVALID_INPUT` for a
+   * soft stop of a running machine without IPMI, whose power MAAS would cut.
    */
   async powerOff(options?: AnyCase<PowerOffOptions> & CallOptions, call?: CallOptions): Promise<Machine | null> {
     return this._value('MachineHandle.power_off', {}, options, call);
@@ -1805,14 +1810,13 @@ export class Machines extends BorrowCalls {
   /**
    * Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
    *
-   * Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
-   * required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or `only`.
+   * The filter is required. To select every machine, pass `ANY` for a condition, or an empty `not_tags`.
    *
-   * @throws `INVALID_INPUT` if the description requires a filter and the filter is empty, or the errors of
-   * `Machines.list`. An error for a single machine is reported in that machine's result.
+   * @throws `INVALID_INPUT` if the filter is empty, or the errors of `Machines.list`. An error for a single machine
+   * is reported in that machine's result.
    */
   async applyEach(description: MachineDescription = {}, machines?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<Applied[]> {
-    return this._value('Machines.apply_each', { description }, definite(machines), call);
+    return this._value('Machines.apply_each', { description }, deliberate(machines), call);
   }
 
   /**
@@ -1851,8 +1855,9 @@ export class Machines extends BorrowCalls {
    * Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become its
    * owner.
    *
-   * Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
-   * you select them with `system_id`, `hostname` or `tags`.
+   * Machines that are in maintenance mode (the tag `maintenance`) or reserved for a machine pool (a tag that starts
+   * with `palette-maas_`) are skipped, unless you select them with `system_id`, `hostname` or `tags`. A VM that MAAS
+   * composes for the request is deleted again if it misses a constraint, and a dry run composes none.
    *
    * The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
    * case.

@@ -309,19 +309,20 @@ export class Scripts extends Calls {
   }
 
   /**
-   * Creates a script with the given content. Requires an administrator.
+   * Creates a script with the content `script`. If its embedded metadata has a name, omit `name`, or leave it empty
+   * in Rust. Requires an administrator.
    *
    * @throws `BAD_REQUEST` if the name is in use or the content is not a valid script.
    */
-  create(given: (AnyCase<{ name: string; script: string }> & AnyCase<CreateScript> & CallOptions)): Promise<Script>;
-  create(name: string, script: string, options?: AnyCase<CreateScript> & CallOptions, call?: CallOptions): Promise<Script>;
+  create(given: (AnyCase<{ name?: string | undefined; script: string }> & AnyCase<CreateScript> & CallOptions)): Promise<Script>;
+  create(name: string | undefined, script: string, options?: AnyCase<CreateScript> & CallOptions, call?: CallOptions): Promise<Script>;
   async create(
-    name: string | (AnyCase<{ name: string; script: string }> & AnyCase<CreateScript> & CallOptions),
+    name: string | undefined | (AnyCase<{ name?: string | undefined; script: string }> & AnyCase<CreateScript> & CallOptions),
     script?: string,
     options?: AnyCase<CreateScript> & CallOptions,
     call?: CallOptions,
   ): Promise<Script> {
-    return this._value('Scripts.create', named({ name, script }), options, call);
+    return this._value('Scripts.create', named({ name, script }, 1), options, call);
   }
 
   /**

@@ -212,9 +212,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Replaces the settings of an AWS S3 backup location.
+   * Updates the settings of an AWS S3 backup location.
    *
-   * To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/users/assets/locations/s3/{uid}`.
    *
@@ -229,9 +229,9 @@ export class BackupLocations extends Calls {
   }
 
   /**
-   * Replaces the settings of a MinIO backup location.
+   * Updates the settings of a MinIO backup location.
    *
-   * To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/users/assets/locations/minio/{uid}`.
    *

@@ -168,9 +168,9 @@ export class CloudAccountHandle extends Calls {
   }
 
   /**
-   * Replaces the cloud account's settings.
+   * Updates the cloud account's settings.
    *
-   * To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/cloudaccounts/maas/{uid}`.
    *

@@ -71,10 +71,7 @@ export interface MaasConfig {
   cluster_api_configuration: string | null;
 }
 
-/**
- * The desired MAAS settings for a whole cluster. Settings that you omit are removed. Mirrors
- * `v1MaasClusterConfig`.
- */
+/** The desired MAAS settings for a whole cluster. Mirrors `v1MaasClusterConfig`. */
 export interface MaasConfigOptions {
   /** The cluster's current MAAS DNS domain. It cannot be changed. */
   domain: string;
@@ -121,9 +118,9 @@ export class CloudConfigHandle extends Calls {
   }
 
   /**
-   * Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
+   * Updates the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
    *
-   * To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
    *

@@ -316,9 +316,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the cluster's whole backup policy: its schedule and its content.
+   * Updates the cluster's backup policy: its schedule and its content.
    *
-   * To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    */
   async setBackupPolicy(policy: AnyCase<BackupPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_backup_policy', {}, policy, call);
@@ -492,8 +492,8 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
-   * cluster stays running while it is scaled or repaved; use `ClusterHandle.waitNodes` for those.
+   * Waits until the cluster is running and healthy, and each node pool has its size in ready nodes. Warns if you may
+   * not read the nodes. To wait for a repave too, use `ClusterHandle.waitNodes`.
    *
    * A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as progress,
    * because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for approval, because
@@ -552,10 +552,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the cluster's name, labels and annotations. To change only tags or the description, use
+   * Updates the cluster's name, labels and annotations. To change only tags or the description, use
    * `ClusterHandle.setTags` or `ClusterHandle.setDescription`.
    *
-   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
    *
@@ -587,9 +587,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the geographic location of the cluster.
+   * Updates the geographic location of the cluster.
    *
-   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/location`.
    *
@@ -611,9 +611,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+   * Updates the OS patch policy: patches on a schedule, at first boot, or once.
    *
-   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
    *
@@ -624,9 +624,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the settings for hosting and exposing virtual clusters.
+   * Updates the settings for hosting and exposing virtual clusters.
    *
-   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
    *
@@ -717,7 +717,8 @@ export class ClusterHandle extends Calls {
   /**
    * Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
    *
-   * Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
+   * Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`. Palette 4.10 lacks that route, and returns
+   * `ClusterHandle.clientKubeconfig` or, for a cluster without one, `ClusterHandle.adminKubeconfig`.
    *
    * @throws `NOT_FOUND` until the overview's `has_kube_config` is true.
    */
@@ -813,9 +814,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces the resource quota of one namespace. An omitted limit is removed.
+   * Updates the resource quota of one namespace.
    *
-   * To keep a value, read it with `ClusterHandle.namespaceLimits`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
    *
@@ -943,11 +944,13 @@ export class ClusterHandle extends Calls {
 
   /**
    * Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-   * versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old version.
+   * versions. Another version of an attached profile upgrades it. Profiles, variables and overrides that you omit
+   * are kept.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
    *
-   * @throws `STATE_CONFLICT` while the cluster is being provisioned.
+   * @throws `STATE_CONFLICT` while the cluster is being provisioned, and, before any change, if an override or the
+   * value of a sensitive variable cannot be kept.
    */
   async updateProfiles(options?: AnyCase<ProfilesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_profiles', {}, options, call);
@@ -1070,9 +1073,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces one set of role bindings on the cluster.
+   * Updates one set of role bindings on the cluster.
    *
-   * To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
    *
@@ -1121,9 +1124,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces all of the cluster's compliance scan schedules.
+   * Updates the cluster's compliance scan schedules. An empty schedule turns its scan off.
    *
-   * To keep a value, read it with `ClusterHandle.scanSchedule`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    */
   async setScanPolicy(policy?: AnyCase<ScanPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_scan_policy', {}, policy, call);

@@ -286,9 +286,9 @@ export class ClusterGroups extends Calls {
   }
 
   /**
-   * Replaces a cluster group's host clusters and virtual cluster settings.
+   * Updates a cluster group's host clusters and virtual cluster settings.
    *
-   * To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
    *
@@ -303,9 +303,9 @@ export class ClusterGroups extends Calls {
   }
 
   /**
-   * Replaces a group's name, labels and annotations.
+   * Updates a group's name, labels and annotations.
    *
-   * To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/clustergroups/{uid}/meta`.
    *

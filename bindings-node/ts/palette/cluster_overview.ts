@@ -199,7 +199,10 @@ export interface ClusterSummary {
   readonly profiles: ProfileSummary[];
   /** The packs of all attached profiles. This property is not enumerable. */
   readonly packs: Pack[];
-  /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
+  /**
+   * The version of the Kubernetes pack, such as `1.33.4`. A list may omit it for a cluster with add-ons: then get
+   * the cluster, and use its version. This property is not enumerable.
+   */
   readonly kubernetes_version: string | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */
   readonly tags: string[];

@@ -355,8 +355,8 @@ export interface ProfileOptions {
   /** The profile, its UID or `name@version`. */
   uid: string | Pick<ClusterProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile;
   /**
-   * The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
-   * second time.
+   * The UID of the attached profile version that this one replaces. Default: the attached version of the same
+   * profile, if there is one.
    */
   replaces?: string | Pick<AttachedProfile, 'metadata'> | ClusterProfileTemplate | ClusterProfileVersion | ProfileSummary | TemplateProfile | undefined;
   /** The packs whose values override the profile's. */
@@ -400,7 +400,7 @@ export interface ProfilePacks {
 }
 
 /**
- * The desired configuration of a cluster profile. Packs that you omit are removed. Updating a published profile
+ * The desired configuration of a cluster profile. `packs` is the complete list. Updating a published profile
  * creates a draft. Mirrors `v1ClusterProfileUpdateEntity`.
  */
 export interface UpdateClusterProfile {
@@ -473,10 +473,10 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
+   * Updates the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
    * clusters.
    *
-   * To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/clusterprofiles/{uid}`.
    *
@@ -487,9 +487,9 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Replaces the profile's name, labels, annotations and version.
+   * Updates the profile's name, labels, annotations and version.
    *
-   * To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
    *

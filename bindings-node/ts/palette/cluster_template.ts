@@ -397,9 +397,9 @@ export class ClusterTemplates extends Calls {
   }
 
   /**
-   * Replaces a template's name, labels and annotations.
+   * Updates a template's name, labels and annotations.
    *
-   * To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
    *

@@ -116,9 +116,9 @@ export class DataSinks extends Calls {
   }
 
   /**
-   * Replaces the settings of the audit log's data sink.
+   * Updates the settings of the audit log's data sink.
    *
-   * To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
    *

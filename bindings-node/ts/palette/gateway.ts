@@ -245,9 +245,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Replaces the gateway's own cloud account.
+   * Updates the gateway's own cloud account.
    *
-   * To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/overlords/maas/{uid}/account`.
    *
@@ -281,10 +281,10 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
-   * nodes, use `GatewayHandle.resize`.
+   * Updates the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3 nodes,
+   * use `GatewayHandle.resize`.
    *
-   * To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
    *

@@ -237,9 +237,9 @@ export class HelmRegistries extends Calls {
   }
 
   /**
-   * Replaces a registry's settings.
+   * Updates a registry's settings.
    *
-   * To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/registries/helm/{uid}`.
    *

@@ -131,9 +131,9 @@ export class IpPools extends Calls {
   }
 
   /**
-   * Replaces an IP pool.
+   * Updates an IP pool.
    *
-   * To keep a value, read it with `IpPools.list`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
    *

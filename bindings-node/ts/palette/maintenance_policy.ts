@@ -150,9 +150,9 @@ export class MaintenancePolicies extends Calls {
   }
 
   /**
-   * Replaces a maintenance policy.
+   * Updates a maintenance policy.
    *
-   * To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
    *

@@ -314,11 +314,8 @@ export class NodePoolHandle extends Calls {
   }
 
   /**
-   * Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change only
-   * some settings, use `ClusterHandle.updateNodePool`. Otherwise, start from the values that `NodePoolHandle.get`
-   * returns.
-   *
-   * To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
+   * Updates the node pool. The settings that you omit keep their values. A change to the machines' requirements
+   * replaces the pool's nodes.
    *
    * Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
    *

@@ -198,9 +198,9 @@ export class BasicOciRegistries extends Calls {
   }
 
   /**
-   * Replaces a registry's settings.
+   * Updates a registry's settings.
    *
-   * To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/registries/oci/{uid}/basic`.
    *

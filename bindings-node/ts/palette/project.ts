@@ -258,9 +258,9 @@ export class Projects extends Calls {
   }
 
   /**
-   * Replaces a project's name, labels, users and teams.
+   * Updates a project's name, labels, users and teams.
    *
-   * To keep a value, read it with `Projects.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/projects/{uid}`.
    *
@@ -301,9 +301,9 @@ export class Projects extends Calls {
   }
 
   /**
-   * Replaces the settings for the remediation of unhealthy nodes in a project.
+   * Updates the settings for the remediation of unhealthy nodes in a project.
    *
-   * To keep a value, read it with `Projects.clusterSettings`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *

@@ -192,9 +192,9 @@ export class Roles extends Calls {
   }
 
   /**
-   * Replaces a role.
+   * Updates a role.
    *
-   * To keep a value, read it with `Roles.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/roles/{uid}`.
    *

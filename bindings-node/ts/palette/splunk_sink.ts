@@ -137,9 +137,9 @@ export class SplunkSinks extends Calls {
   }
 
   /**
-   * Replaces a Splunk sink.
+   * Updates a Splunk sink.
    *
-   * To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
    *

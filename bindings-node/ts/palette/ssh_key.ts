@@ -81,9 +81,9 @@ export class SshKeys extends Calls {
   }
 
   /**
-   * Replaces an SSH key. Existing clusters keep the old key.
+   * Updates an SSH key. Existing clusters keep the old key.
    *
-   * To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/users/assets/sshkeys/{uid}`.
    *

@@ -153,9 +153,9 @@ export class TagFilters extends Calls {
   }
 
   /**
-   * Replaces a tag filter.
+   * Updates a tag filter.
    *
-   * To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/filters/tag/{uid}`.
    *

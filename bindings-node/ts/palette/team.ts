@@ -98,9 +98,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Replaces a team.
+   * Updates a team.
    *
-   * To keep a value, read it with `Teams.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/teams/{uid}`.
    *
@@ -190,9 +190,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Replaces one of the team's resource role assignments.
+   * Updates one of the team's resource role assignments.
    *
-   * To keep a value, read it with `Teams.resourceRoles`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
    *

@@ -105,9 +105,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Replaces the settings for the remediation of unhealthy nodes across the tenant.
+   * Updates the settings for the remediation of unhealthy nodes across the tenant.
    *
-   * To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *
@@ -151,9 +151,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Replaces the quota for each user's virtual clusters.
+   * Updates the quota for each user's virtual clusters.
    *
-   * To keep a value, read it with `TenantSettings.developerCredit`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
    *
@@ -197,9 +197,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Replaces the non-FIPS features that the tenant allows.
+   * Updates the non-FIPS features that the tenant allows.
    *
-   * To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
    *
@@ -221,9 +221,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Replaces the login banner.
+   * Updates the login banner.
    *
-   * To keep a value, read it with `TenantSettings.loginBanner`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
    *
@@ -245,9 +245,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Replaces the password policy.
+   * Updates the password policy.
    *
-   * To keep a value, read it with `TenantSettings.passwordPolicy`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `POST /v1/tenants/{tenantUid}/password/policy`.
    *

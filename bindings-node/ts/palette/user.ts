@@ -180,9 +180,7 @@ export class Users extends Calls {
   /**
    * Searches for users. The results include their roles, teams and projects.
    *
-   * Calls `POST /v1/users/summary`.
-   *
-   * @throws The errors that any API call can return.
+   * Calls `POST /v2/users/summary`, or `POST /v1/users/summary` before Palette 4.10.
    */
   async search(filter?: AnyCase<UserSearch> & CallOptions, call?: CallOptions): Promise<List<UserSummary>> {
     return this._list('Users.search', {}, definite(filter), call);
@@ -211,9 +209,9 @@ export class Users extends Calls {
   }
 
   /**
-   * Replaces a user's name, email address and roles.
+   * Updates a user's name, email address and roles.
    *
-   * To keep a value, read it with `Users.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/users/{uid}`.
    *

@@ -290,9 +290,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Replaces a workspace's whole backup policy: its schedule and its content.
+   * Updates a workspace's whole backup policy: its schedule and its content.
    *
-   * To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    */
   async setBackupPolicy(
     uid: string | Pick<Workspace, 'metadata'> | WorkspaceRoles,
@@ -345,9 +345,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Replaces a workspace's clusters, namespaces and quotas.
+   * Updates a workspace's clusters, namespaces and quotas.
    *
-   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
    *
@@ -362,9 +362,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Replaces a workspace's name, labels and annotations.
+   * Updates a workspace's name, labels and annotations.
    *
-   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/workspaces/{uid}/meta`.
    *
@@ -405,9 +405,9 @@ export class Workspaces extends Calls {
   }
 
   /**
-   * Replaces a set of role bindings in a workspace.
+   * Updates a set of role bindings in a workspace.
    *
-   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+   * The settings that you omit keep their values.
    *
    * Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
    *

@@ -16,6 +16,7 @@ __version__: str
 ANY: Any
 """Pass this as a filter or constraint to match any value, as if you had omitted the argument."""
 KEEP: Any
+UNSET: Any
 """Pass this in an update to keep the current value, as if you had omitted the argument."""
 
 def unknown(name: str, known: builtins.list[str], method: str = "") -> NoReturn:
@@ -350,7 +351,7 @@ class Testbed:
         *,
         method: str,
         path: str,
-        kind: Literal["refuse", "reset_after_headers", "delay", "status", "cut", "garbage", "content_type", "trouble"],
+        kind: Literal["refuse", "reset_after_headers", "delay", "status", "cut", "garbage", "rate_limit", "content_type", "trouble"],
         op: str = ...,
         skip: int = ...,
         count: int = ...,
@@ -378,7 +379,7 @@ class Testbed:
 
         In `path`, `*` matches any characters: `/v1/spectroclusters/*`. `kind` selects the fault:
 
-        - `refuse`, `reset_after_headers` and `garbage` take no further arguments.
+        - `refuse`, `reset_after_headers`, `garbage` and `rate_limit` take no further arguments.
         - `delay` takes `ms`.
         - `status` takes `status`, `retry_after` and `body`.
         - `cut` takes `bytes`.

@@ -369,10 +369,15 @@ pub(crate) fn read_options_file(
             "{file} must contain a mapping of option names to values"
         )));
     };
-    let options = node_pool_file::to_options(options, arguments)
+    let is_printed_pool = node_pool_file::is_printed_pool(&options, arguments);
+    let mut options = node_pool_file::to_options(options, arguments)
         .map_err(|error| error.with_evidence("file", file))?;
 
     let mut given = Map::new();
+    if is_printed_pool {
+        // Fields that a newer Palette has added go back to it.
+        given.extend(options.remove_entry("extra"));
+    }
     // `extra` holds the fields that this version does not know, and is usually empty.
     let is_set =
         |name: &str, value: &Value| !value.is_null() && (name != "extra" || *value != json!({}));

@@ -322,6 +322,9 @@ pub(crate) fn list_api_call_arguments(known: &ApiCommand) -> Vec<(&'static Field
             .map(move |field| (field, !is_options && !field.kind.required().1))
     });
     let mut all: Vec<_> = keys.chain(others).collect();
+    for (field, is_positional) in &mut all {
+        *is_positional |= known.call.is_leading_optional(field.name);
+    }
     // Only the last positional argument can take several values.
     let lists = |kind: &Type| matches!(kind, Type::List(_) | Type::CommaList | Type::Map(_));
     let last = all.iter().rposition(|(_, is_positional)| *is_positional);

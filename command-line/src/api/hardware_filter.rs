@@ -15,7 +15,6 @@ use sdk_transport::definition::Definition;
 use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
-use url::Url;
 
 use crate::api::argument_values::parse_duration;
 
@@ -274,33 +273,17 @@ async fn find_machines_by_bmc_address(
     address: &str,
 ) -> Result<BTreeMap<String, Value>, Error> {
     let all = maas.machines().power_parameters(None).await?;
-    let wanted = parse_bmc_host(address);
+
     let is_match = |parameters: &Value| {
         parameters["power_address"]
             .as_str()
-            .is_some_and(|address| parse_bmc_host(address) == wanted)
+            .is_some_and(|stored| maas_client::matches_bmc_address(stored, address))
     };
     let found = all
         .expose_all()
         .iter()
         .filter(|(_, parameters)| is_match(parameters));
     Ok(found.map(|(id, _)| (id.clone(), Value::Null)).collect())
-}
-
-/// Extracts `10.0.0.9` from `qemu+ssh://ubuntu@10.0.0.9/system` or `10.0.0.9:623`.
-fn parse_bmc_host(address: &str) -> String {
-    let address = address.trim();
-    let whole = if address.contains("://") {
-        address.to_owned()
-    } else if address.parse::<IpAddr>().is_ok() {
-        return address.to_lowercase();
-    } else {
-        format!("bmc://{address}")
-    };
-    let host = Url::parse(&whole)
-        .ok()
-        .and_then(|url| url.host_str().map(str::to_lowercase));
-    host.unwrap_or_else(|| address.to_lowercase())
 }
 
 fn cutoff_time_for_age(maas: &Client, age: SignedDuration) -> Result<Timestamp, Error> {

@@ -28,7 +28,7 @@ mod unpublished_changes;
 use std::ffi::OsString;
 
 use clap::ArgMatches;
-use palette_client::removed_settings::{read_replaced_value, warn_about_removed_settings};
+
 use response_output::reject_masked_urls;
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, resolve};
 use sdk_transport::{ChangeLog, Error, ErrorKind, Report};
@@ -130,7 +130,7 @@ impl ApiCall {
                 if self.is_graceful
                     && let Ok(given) = &mut self.given
                 {
-                    power_cut::request_graceful_shutdown(&client, &self.name, given).await?;
+                    power_cut::request_graceful_shutdown(given);
                 }
                 let upload = self
                     .given
@@ -242,12 +242,6 @@ async fn execute_api_call<A: Api>(
         given.put_field(key, typed);
     }
 
-    let replaced = if call.is_maas {
-        None
-    } else {
-        read_replaced_value(&client, &call.name, given.values()).await
-    };
-
     let mut failed = Vec::new();
     let lists_all_vlans = call.name == "Vlans.list" && !values.contains_key("fabric");
     let parts = lists_all_vlans.then_some(VLANS_OF_ALL_FABRICS);
@@ -277,11 +271,6 @@ async fn execute_api_call<A: Api>(
                     .map_err(|error| Error::decode(error.to_string()))?;
                 failed.extend(request.find_partial_failures(&value));
                 unpublished_changes::warn(&entry.definition, &text);
-                if let Some(before) = &replaced
-                    && let Some(after) = read_replaced_value(&client, name, given.values()).await
-                {
-                    warn_about_removed_settings(before, &after);
-                }
 
                 let written = match PendingChange::from_response(&entry.definition, &value) {
                     Some(change) => change.print(&invocation.output, printer, value),
@@ -563,6 +552,9 @@ fn parse_api_call_arguments(
         }
         if let Some(texts) = matches.get_many::<String>(field.name) {
             let texts: Vec<&str> = texts.map(String::as_str).collect();
+            if texts == [""] && known.call.is_leading_optional(field.name) {
+                continue;
+            }
             match (
                 field.kind.required().0,
                 argument_values::parse_argument_values(field, &texts)?,

@@ -6,17 +6,20 @@ use sdk_transport::definition::{CallArgs, Field, Recorded};
 use sdk_transport::redact::MASK;
 use serde_json::{Map, Value};
 
+pub(super) fn is_printed_pool(
+    file: &Map<String, Value>,
+    arguments: &[(&'static Field, bool)],
+) -> bool {
+    let is_argument = |field: &Field| arguments.iter().any(|(own, _)| own.name == field.name);
+    file.contains_key("instance_type") && NodePoolOptions::record().fields.iter().all(is_argument)
+}
+
 /// Converts a printed node pool to options. The content of any other file stays as it is.
 pub(super) fn to_options(
     file: Map<String, Value>,
     arguments: &[(&'static Field, bool)],
 ) -> Result<Map<String, Value>, Error> {
-    let is_argument = |name: &str| arguments.iter().any(|(field, _)| field.name == name);
-    let takes_pool = NodePoolOptions::record()
-        .fields
-        .iter()
-        .all(|field| is_argument(field.name));
-    if !takes_pool || !file.contains_key("instance_type") {
+    if !is_printed_pool(&file, arguments) {
         return Ok(file);
     }
 

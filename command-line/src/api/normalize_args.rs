@@ -379,6 +379,7 @@ fn convert_options_to_positionals(
                     .into_iter();
             }
             (None, Some(other)) => values.push(other),
+            (None, None) if field.kind.required().1 => values.push(OsString::new()),
             (None, None) => {
                 let name = field.name.to_uppercase();
                 return Err(format!(

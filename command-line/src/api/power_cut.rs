@@ -1,7 +1,6 @@
 //! Keeps `reboot` and `shutdown` from cutting the power, and says that the other power calls do.
 
-use maas_client::PowerState;
-use sdk_transport::{Error, Report};
+use sdk_transport::Report;
 use serde_json::{Map, Value};
 
 /// The paragraph in the help of those calls.
@@ -17,44 +16,8 @@ pub(super) fn cuts_power(class: &str, function: &str) -> bool {
 pub(super) const GRACEFUL_ALIASES: [&str; 4] = ["reboot", "restart", "shutdown", "stop"];
 
 /// Makes a power call request a graceful shutdown, unless the user has chosen a stop mode.
-///
-/// Fails if MAAS would ignore the request and cut the power of a running machine.
-pub(super) async fn request_graceful_shutdown(
-    maas: &maas_client::Client,
-    call: &str,
-    given: &mut Map<String, Value>,
-) -> Result<(), Error> {
-    let Some(name) = given.get("system_id").and_then(Value::as_str) else {
-        return Ok(());
-    };
-    if given.contains_key("stop_mode") {
-        return Ok(());
-    }
-
-    let machine = maas.machine(name).get().await?;
-    if machine.power_type != "ipmi" && machine.power_state != PowerState::Off {
-        let hostname = &machine.hostname;
-        let verb = if call.ends_with("power_cycle") {
-            "power-cycle"
-        } else {
-            "power-off"
-        };
-        let hint = format!(
-            "shut the machine down from its operating system, or cut its power with `{}`",
-            command!(verb, hostname)
-        );
-        return Err(Error::refused(
-            "E_NOT_SERVICED",
-            format!("cannot shut down {hostname} gracefully"),
-        )
-        .with_evidence(
-            "cause",
-            "MAAS supports graceful shutdown only for the power type ipmi",
-        )
-        .with_hint(hint));
-    }
-    given.insert("stop_mode".to_owned(), "soft".into());
-    Ok(())
+pub(super) fn request_graceful_shutdown(given: &mut Map<String, Value>) {
+    given.entry("stop_mode").or_insert_with(|| "soft".into());
 }
 
 /// Returns the notice for a call such as `MachineHandle.power_off`. It sends no request, so it cannot know the machine's status.

@@ -19,7 +19,7 @@ pub(crate) struct FieldAttributes {
     written: Option<Path>,
     since: Option<LitStr>,
     until: Option<LitStr>,
-    is_omissible: bool,
+    pub(crate) is_omissible: bool,
     is_sensitive: bool,
 }
 
@@ -425,6 +425,7 @@ struct OptionsArgs {
     finish: Option<Path>,
     reference: Option<LitStr>,
     new: bool,
+    partial: bool,
 }
 
 impl Parse for OptionsArgs {
@@ -434,18 +435,23 @@ impl Parse for OptionsArgs {
             finish: None,
             reference: None,
             new: true,
+            partial: false,
         };
         let parser = meta::parser(|meta| {
             if meta.path.is_ident("filter") {
                 marks.filter = true;
             } else if meta.path.is_ident("finish") {
                 marks.finish = Some(meta.value()?.parse()?);
+            } else if meta.path.is_ident("partial") {
+                marks.partial = true;
             } else if meta.path.is_ident("reference") {
                 marks.reference = Some(meta.value()?.parse()?);
             } else if meta.path.is_ident("new") {
                 marks.new = meta.value()?.parse::<syn::LitBool>()?.value;
             } else {
-                return Err(meta.error("expected `filter`, `finish`, `new` or `reference`"));
+                return Err(
+                    meta.error("expected `filter`, `finish`, `new`, `partial` or `reference`")
+                );
             }
             Ok(())
         });
@@ -491,9 +497,32 @@ pub(crate) fn expand_options(
         .map(|described| &described.field.ident)
         .collect();
     let names: Vec<_> = fields.iter().map(|described| &described.name).collect();
-    let setters = fields
-        .iter()
-        .map(|described| generate_setter(&described.field, SetterInput::Request));
+    let is_partial = marks.partial;
+    let setters = fields.iter().map(|described| {
+        let setter = generate_setter(&described.field, SetterInput::Request);
+        if !is_partial || !has_no_unset_value(&described.field.ty) {
+            return Ok(setter);
+        }
+        let name = &described.name;
+        let mut setter: syn::ImplItemFn = syn::parse2(setter)?;
+        setter.sig.constness = None;
+        setter
+            .block
+            .stmts
+            .insert(0, syn::parse_quote!(self.given.insert(#name);));
+        Ok(quote! { #setter })
+    });
+    let setters = setters.collect::<syn::Result<Vec<_>>>()?;
+    let given_field =
+        is_partial.then(|| quote! { pub(crate) given: ::sdk_transport::definition::GivenFields, });
+    let mark_given = is_partial.then(|| {
+        quote! {
+            match name {
+                #(#names if !value.is_null() => self.given.insert(#names),)*
+                _ => {}
+            }
+        }
+    });
     let puts = fields.iter().map(|described| {
         let name = &described.name;
         let ident = &described.field.ident;
@@ -501,6 +530,8 @@ pub(crate) fn expand_options(
         let put = quote! { given.put_field(#name, &self.#ident); };
         if described.marks.is_omissible {
             quote! { if self.#ident != <#kind>::default() { #put } }
+        } else if is_partial && has_no_unset_value(kind) {
+            quote! { if self.given.contains(#name) || self.#ident != <#kind>::default() { #put } }
         } else {
             put
         }
@@ -526,6 +557,7 @@ pub(crate) fn expand_options(
             /// (`?name`).
             #[sensitive]
             pub extra: ::std::collections::BTreeMap<String, ::sdk_transport::definition::Value>,
+            #given_field
         }
 
         impl #ident {
@@ -569,6 +601,7 @@ pub(crate) fn expand_options(
                 name: &str,
                 value: ::sdk_transport::definition::Value,
             ) -> Result<bool, ::sdk_transport::definition::JsonError> {
+                #mark_given
                 match name {
                     #(#names => ::sdk_transport::definition::take_field(&mut self.#idents, value),)*
                     "extra" => ::sdk_transport::definition::take_field(&mut self.extra, value),
@@ -618,6 +651,13 @@ pub(crate) fn type_argument_of<'a>(kind: &'a Type, name: &str) -> Option<&'a Typ
         Some(GenericArgument::Type(inner)) if last.ident == name => Some(inner),
         _ => None,
     }
+}
+
+/// Whether the type's default value can also be one that the caller has chosen: `false`, or an empty list or map.
+fn has_no_unset_value(kind: &Type) -> bool {
+    let Type::Path(path) = kind else { return false };
+    let name = path.path.segments.last().map(|segment| &segment.ident);
+    name.is_some_and(|name| name == "bool" || name == "Vec" || name == "BTreeMap")
 }
 
 fn is_primitive(kind: &Type) -> bool {

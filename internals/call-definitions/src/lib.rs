@@ -66,6 +66,7 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// - `filter` marks options that select objects. Empty strings and `null` are then rejected.
 /// - `finish = function` completes or validates the request.
 /// - `new = false` omits the generated constructor, so that you can write your own.
+/// - `partial` marks the options of an update. `false` and empty values then count only if the caller has set them.
 /// - `reference = "uid"` lets Python, Node.js and the CLI pass that field's value in place of the whole object.
 #[proc_macro_attribute]
 pub fn options(arguments: TokenStream, item: TokenStream) -> TokenStream {

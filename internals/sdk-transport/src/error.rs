@@ -123,6 +123,8 @@ struct Inner {
     detail_messages: Vec<Message>,
     retry_after: Option<Duration>,
     retryable: bool,
+    /// Whether it concerns one item of a list that is otherwise readable.
+    is_about_item: bool,
     source: Option<Arc<dyn StdError + Send + Sync>>,
 }
 
@@ -158,6 +160,7 @@ impl Error {
             details: None,
             detail_messages: Vec::new(),
             retry_after: None,
+            is_about_item: false,
             retryable: matches!(
                 kind,
                 ErrorKind::RateLimited
@@ -457,6 +460,23 @@ impl Error {
     /// Returns how long to wait before retrying, if that is known.
     pub fn retry_after(&self) -> Option<Duration> {
         self.0.retry_after
+    }
+
+    /// Marks a decoding error as that of a single item.
+    pub(crate) fn about_item(mut self) -> Self {
+        self.0.is_about_item = self.kind() == ErrorKind::Decode;
+        self
+    }
+
+    /// Returns whether one item of a list could not be decoded. The other items are not affected.
+    pub fn is_unreadable_item(&self) -> bool {
+        self.0.is_about_item
+    }
+
+    /// Returns whether a whole response could not be decoded, as when a proxy shows a maintenance page.
+    #[doc(hidden)]
+    pub fn is_unreadable_response(&self) -> bool {
+        self.kind() == ErrorKind::Decode && !self.is_unreadable_item() && self.operation().is_some()
     }
 
     /// Returns whether retrying the same call later may succeed. Always false for [`ErrorKind::OutcomeUnknown`].

@@ -337,7 +337,7 @@ impl HttpClient {
         let head = self
             .send_unless_cached(&self.with_redacted_names(call), timeouts, &mut elements)
             .await?;
-        let about = |error| self.response_error(call, error, head.status());
+        let about = |error| self.response_error(call, error, head.status()).about_item();
         Ok(elements.unreadable.iter().map(about).collect())
     }
 
@@ -394,6 +394,11 @@ impl HttpClient {
             }
             None => completed,
         }
+    }
+
+    /// Like [`Self::unreadable`], for the response to a request that may have changed something.
+    pub fn unreadable_after_write(&self, operation: &str, error: &Error) -> Error {
+        outcome_unknown_error(self.unreadable(operation, error), 1)
     }
 
     fn response_error(&self, call: &Call, error: &Error, status: StatusCode) -> Error {

@@ -48,7 +48,7 @@ where
     T: TryFrom<i128>,
 {
     struct IntegerVisitor;
-    impl Visitor<'_> for IntegerVisitor {
+    impl<'de> Visitor<'de> for IntegerVisitor {
         type Value = Option<i128>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -82,6 +82,11 @@ where
                 .map_err(|_| E::invalid_value(de::Unexpected::Str(value), &self))
         }
 
+        fn visit_map<A: de::MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
+            let number = number_in_map(map, &self)?;
+            self.visit_f64(number)
+        }
+
         fn visit_unit<E>(self) -> Result<Self::Value, E> {
             Ok(None)
         }
@@ -93,6 +98,16 @@ where
             T::try_from(value).map_err(|_| de::Error::custom(format!("{value} is out of range")))
         })
         .transpose()
+}
+
+/// If any crate in the program turns on serde_json's `arbitrary_precision`, a float arrives as a map.
+fn number_in_map<'de, A: de::MapAccess<'de>>(
+    map: A,
+    expected: &dyn de::Expected,
+) -> Result<f64, A::Error> {
+    let number = serde_json::Number::deserialize(de::value::MapAccessDeserializer::new(map));
+    let number = number.ok().and_then(|number| number.as_f64());
+    number.ok_or_else(|| de::Error::invalid_type(de::Unexpected::Map, expected))
 }
 
 /// Validates the whole input as UTF-8, which is faster than validating each string separately.
@@ -169,7 +184,7 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<f64>, D::Error> {
     struct FloatVisitor;
-    impl Visitor<'_> for FloatVisitor {
+    impl<'de> Visitor<'de> for FloatVisitor {
         type Value = Option<f64>;
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -203,6 +218,11 @@ pub fn optional_number<'de, D: Deserializer<'de>>(
             text.parse()
                 .map(Some)
                 .map_err(|_| E::invalid_value(de::Unexpected::Str(text), &self))
+        }
+
+        fn visit_map<A: de::MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
+            let number = number_in_map(map, &self)?;
+            self.visit_f64(number)
         }
 
         fn visit_unit<E>(self) -> Result<Self::Value, E> {

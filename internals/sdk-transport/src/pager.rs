@@ -26,7 +26,7 @@ type PageFuture<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>
 ///
 /// No request is in flight while your code handles an element. If a page cannot be fetched, or the server repeats a
 /// page token, the stream yields an error and ends. If one element cannot be decoded, the stream yields an error in its
-/// place and continues.
+/// place and continues: see [`Error::is_unreadable_item`].
 pub struct Pager<T> {
     fetch: Box<dyn FnMut(Option<String>) -> PageFuture<T> + Send>,
     ready: VecDeque<Result<T, Error>>,
@@ -64,12 +64,12 @@ impl<T: Send + 'static> Pager<T> {
     /// Fetches all pages and returns their elements.
     ///
     /// # Errors
-    /// The error of the first page that could not be fetched.
+    /// The error of the first page that could not be fetched or decoded.
     pub async fn collect_all(mut self) -> Result<List<T>, Error> {
         let mut all = Vec::new();
         while let Some(item) = self.next().await {
             match item {
-                Err(error) if error.kind() != crate::ErrorKind::Decode => return Err(error),
+                Err(error) if !error.is_unreadable_item() => return Err(error),
                 item => all.push(item),
             }
         }
@@ -77,7 +77,9 @@ impl<T: Send + 'static> Pager<T> {
     }
 
     fn enqueue_page(&mut self, page: Page<T>) {
-        self.ready.extend(page.items);
+        let items = page.items.into_iter();
+        self.ready
+            .extend(items.map(|item| item.map_err(Error::about_item)));
         let Some(token) = page.next.filter(|token| !token.is_empty()) else {
             return;
         };

@@ -8,6 +8,9 @@ use tokio_util::sync::CancellationToken;
 use crate::deadline::Deadline;
 use crate::{Clock, Error, ErrorKind, Redactor, clock::format_duration};
 
+/// How long a server may answer with something else, such as a maintenance page, before a wait fails.
+const MAX_UNREADABLE: Duration = Duration::from_secs(3600);
+
 /// The result of polling an object once while waiting for it to reach a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Observation<T> {
@@ -227,6 +230,7 @@ impl<'a> Waiter<'a> {
         let mut last: Option<String> = None;
         let mut delay = self.options.min_delay;
         let mut looks = 0_u32;
+        let mut last_readable = start;
 
         loop {
             let poll_started = self.clock.passed().saturating_sub(start);
@@ -234,6 +238,11 @@ impl<'a> Waiter<'a> {
                 .run_unless_cancelled(deadline.scope(Box::pin(poll())))
                 .await?;
             looks = looks.saturating_add(1);
+            if !seen.as_ref().is_err_and(Error::is_unreadable_response) {
+                last_readable = self.clock.passed();
+            }
+            let is_outage = last.is_some()
+                && self.clock.passed().saturating_sub(last_readable) < MAX_UNREADABLE;
             let state = match seen {
                 Ok(Observation::Reached(value)) => return Ok(value),
                 Ok(Observation::Failed { state, reason }) => {
@@ -265,6 +274,8 @@ impl<'a> Waiter<'a> {
                         }));
                 }
                 Err(error) if error.is_retryable() => error.to_string(),
+                // At the first poll, the URL is probably wrong.
+                Err(error) if error.is_unreadable_response() && is_outage => error.to_string(),
                 Err(error) => return Err(error),
             };
 

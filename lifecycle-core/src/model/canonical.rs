@@ -11,6 +11,8 @@ use crate::prelude::*;
 /// # Errors
 /// Fails only if the value's `Serialize` implementation fails, which never happens for the types of this crate.
 pub fn canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, serde_json::Error> {
-    // Converting to a `Value` sorts the keys: its map is a BTreeMap, because the workspace keeps `preserve_order` off.
-    serde_json::to_string(&serde_json::to_value(value)?)
+    // Another crate of the program may have turned on `preserve_order`.
+    let mut value = serde_json::to_value(value)?;
+    value.sort_all_objects();
+    serde_json::to_string(&value)
 }

@@ -122,7 +122,7 @@ impl MachineListCache {
         filter: MachineFilter,
     ) -> Result<Vec<Machine>, Error> {
         let Some(cache) = &self.0 else {
-            return Ok(maas.machines().list(&filter).await?.into_items());
+            return maas.machines().list(&filter).await?.complete();
         };
         let mut cache = cache.lock().await;
         cache.is_used = true;
@@ -136,7 +136,7 @@ impl MachineListCache {
 
         let mut response = Vec::new();
         for request in restrict_filter(filter.clone(), changed.as_ref()) {
-            response.extend(maas.machines().list(&request).await?.into_items());
+            response.extend(maas.machines().list(&request).await?.complete()?);
         }
         merge_machines(&mut list.machines, changed.as_ref(), response);
         let machines = list.machines.clone();

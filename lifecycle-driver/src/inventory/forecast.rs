@@ -374,7 +374,7 @@ impl Lists {
         if listing == Listing::Unheld {
             filter = filter.status(UNHELD_STATUSES);
         }
-        self.add(maas.machines().list(&filter).await?.into_items());
+        self.add(maas.machines().list(&filter).await?.complete()?);
         self.resource_pools
             .extend(unread.into_iter().map(|name| (name, listing)));
         Ok(())
@@ -393,7 +393,7 @@ impl Lists {
         self.machines.extend(listed.cloned());
 
         for filter in restrict_filter(MachineFilter::new(), Some(&system_ids)) {
-            self.add(maas.machines().list(&filter).await?.into_items());
+            self.add(maas.machines().list(&filter).await?.complete()?);
         }
         Ok(())
     }

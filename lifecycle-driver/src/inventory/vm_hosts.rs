@@ -98,7 +98,7 @@ pub(crate) async fn usable_vm_hosts(
         return Ok(Vec::new());
     }
     let filter = MachineFilter::new().system_id(system_ids);
-    let machines = maas.machines().list(&filter).await?.into_items();
+    let machines = maas.machines().list(&filter).await?.complete()?;
     let in_service = machines.iter().filter(|machine| {
         let mut tags = machine.tag_names.iter();
         machine.status == NodeStatus::Deployed

@@ -111,7 +111,7 @@ impl Context {
                 .map_or(palette.clock(), maas_client::Client::clock)
                 .clone(),
             maas: MaasAccess::new(maas),
-            palette,
+            palette: palette.sending_whole_objects(),
             project: Project::default(),
             account: None,
             bootstrap_kubeconfig: None,

@@ -134,6 +134,14 @@ pub(crate) fn keyed_digest(key: &str, text: &str) -> String {
     format!("{:016x}", hash(keys, text))
 }
 
+/// Like [`keyed_digest`], for the canonical JSON of a value.
+pub(crate) fn keyed_json_digest(key: &str, value: &impl serde::Serialize) -> String {
+    keyed_digest(
+        key,
+        &lifecycle_core::canonical_json(value).unwrap_or_default(),
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;

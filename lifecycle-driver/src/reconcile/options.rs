@@ -96,6 +96,7 @@ pub(crate) fn without_timeout(options: &WatchOptions) -> WatchOptions {
 /// retry.
 pub(crate) fn is_transient(error: &Error) -> bool {
     error.is_retryable()
+        || error.is_unreadable_response()
         || matches!(
             error.kind(),
             ErrorKind::Unavailable

@@ -110,7 +110,7 @@ impl Surveyor {
             }
             filter = filter.pool(names);
         }
-        Ok(self.maas.machines().list(&filter).await?.into_items())
+        self.maas.machines().list(&filter).await?.complete()
     }
 
     async fn read_subnets(
@@ -133,7 +133,7 @@ impl Surveyor {
         }
 
         let mut subnets = BTreeMap::new();
-        for subnet in self.maas.subnets().list().await?.into_items() {
+        for subnet in self.maas.subnets().list().await?.complete()? {
             let Some(cidr) = subnet.network() else {
                 continue;
             };

@@ -5,6 +5,7 @@ use std::{fmt, sync::Arc};
 use sdk_transport::{ClientOptions, Error, HttpClient, Redactor, definition::NameCache};
 
 use super::Client;
+use crate::pacing::Pacer;
 use crate::{ApiKey, address::parse_api_base_url, auth::MaasService};
 
 /// A builder for a MAAS [`Client`].
@@ -111,7 +112,9 @@ impl ClientBuilder {
                 redactor.learn(part.expose());
             }
         }
-        let service = Arc::new(MaasService::new(self.key, self.options.wall_clock.clone()));
+        let wall_clock = self.options.wall_clock.clone();
+        let pacer = Pacer::new(self.options.clock.for_delays(&wall_clock));
+        let service = Arc::new(MaasService::new(self.key, wall_clock, pacer));
         let http = HttpClient::new(service, &base, redactor, self.options)?;
         Ok(Client {
             http,
@@ -124,6 +127,7 @@ impl ClientBuilder {
             remembered: NameCache::default(),
             for_people: false,
             warns_of_removals: true,
+            trusts_state: false,
         })
     }
 }

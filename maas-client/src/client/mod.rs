@@ -69,6 +69,8 @@ pub struct Client {
     remembered: NameCache,
     for_people: bool,
     warns_of_removals: bool,
+    /// Whether the caller has read the machine, so that a call need not check its state again.
+    pub(crate) trusts_state: bool,
 }
 
 /// The state of each watch between polls, keyed by its next-page token.
@@ -320,5 +322,17 @@ impl fmt::Debug for Client {
         f.debug_struct("Client")
             .field("base", &self.base.as_str())
             .finish_non_exhaustive()
+    }
+}
+
+impl Client {
+    /// Returns a client for a caller that has just read the machine, and has chosen its options by that state.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn trusting_state(&self) -> Self {
+        Self {
+            trusts_state: true,
+            ..self.clone()
+        }
     }
 }

@@ -230,11 +230,14 @@ impl Client {
             ));
         };
 
-        if definition.name == "subnet.delete" {
-            Box::pin(by_lookup::check_subnet_deletion(self, &given)).await?;
-        }
+        by_lookup::check_call(self, definition.name, &given)
+            .await
+            .map_err(|error| error.with_operation(definition.name))?;
+        let base_image = given.values().get("base_image");
+        let base_image = base_image
+            .filter(|it| definition.name == "boot_resource.create" && !it.is_null())
+            .cloned();
 
-        let unverified = by_response::options_to_verify(definition.name, given.values());
         let (http, call, answer) = match self.execute(definition, given).await {
             Ok(Some(sent)) => sent,
             Ok(None) => return read(b"[]"),
@@ -260,8 +263,8 @@ impl Client {
             (answer, _) => answer?.into_body(),
         };
 
-        if !unverified.is_empty() {
-            Box::pin(by_response::verify(self, &unverified, &body)).await;
+        if let Some(wanted) = &base_image {
+            Box::pin(by_response::verify_base_image(self, wanted, &body)).await;
         }
         if matches!(definition.answer, Type::Secrets) {
             // Register the secrets for redaction, because a later error may quote them.
@@ -272,9 +275,13 @@ impl Client {
             Some(selected) => part(&body, selected).map(|part| part.unwrap_or(b"null")),
             None => Ok(&body[..]),
         };
-        selected
-            .and_then(read)
-            .map_err(|error| http.unreadable(definition.name, &error))
+        selected.and_then(read).map_err(|error| {
+            if call.reads {
+                http.unreadable(definition.name, &error)
+            } else {
+                http.unreadable_after_write(definition.name, &error)
+            }
+        })
     }
 
     /// Returns the unparsed response.

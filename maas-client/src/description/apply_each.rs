@@ -8,7 +8,7 @@ use sdk_transport::{
 };
 use serde_json::Map;
 
-use super::{Difference, MachineDescription, describes_network, describes_storage};
+use super::{Difference, MachineDescription};
 use crate::{Client, Machine, MachineFilter, Machines};
 
 /// The result of applying a description to one machine.
@@ -61,30 +61,12 @@ async fn parse_description(
         .map_err(|error| Error::invalid_input(format!("invalid `description`: {error}")))
 }
 
-/// Requires a filter, so that a forgotten one cannot repartition every machine in the region.
-fn require_filter_if_destructive(
-    machines: &MachineFilter,
-    description: &MachineDescription,
-) -> Result<(), Error> {
-    let what = if describes_storage(description) {
-        "disks"
-    } else if describes_network(description) {
-        "interfaces"
-    } else if !description.remove.is_empty()
-        || description.only
-        || !description.remove_tags.is_empty()
-    {
-        "existing configuration"
-    } else {
-        return Ok(());
-    };
+/// Requires a filter, so that a forgotten one cannot change every machine in the region.
+fn require_filter(machines: &MachineFilter) -> Result<(), Error> {
     if *machines != MachineFilter::default() {
         return Ok(());
     }
-    Err(Error::invalid_input(format!(
-        "the description changes {what}, but no filter selects the machines to apply it to"
-    ))
-    .with_hint(
+    Err(Error::invalid_input("no filter selects the machines to apply the description to").with_hint(
         message!["select machines by `pool`, `tags` or `hostname` (`status: Ready` selects all free machines), and preview the changes with ", Suggestion::Method("plan_each")],
     ))
 }
@@ -123,11 +105,10 @@ impl Machines {
 
     /// Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
     ///
-    /// Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
-    /// required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or `only`.
+    /// The filter is required. To select every machine, pass `ANY` for a condition, or an empty `not_tags`.
     ///
     /// # Errors
-    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the description requires a filter and the filter is empty,
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the filter is empty,
     /// or the errors of [`Machines::list`]. An error for a single machine is reported in that machine's result.
     pub async fn apply_each(
         &self,
@@ -138,7 +119,7 @@ impl Machines {
         let description = &parse_description(&self.client, description)
             .await
             .map_err(named)?;
-        require_filter_if_destructive(machines, description).map_err(named)?;
+        require_filter(machines).map_err(named)?;
         let found = self.list(machines).await?.complete()?;
         let one = |machine: Machine| async move {
             let mut steps = Vec::new();

@@ -9,6 +9,33 @@ use crate::{
     Client, DeployOptions, MachineHandle, UsedAddressOptions, compatibility::Feature, is_gone,
 };
 
+/// Reads the target of a call, if its options need that, and rejects an option that MAAS would ignore.
+pub(crate) async fn check_call(client: &Client, call: &str, given: &CallArgs) -> Result<(), Error> {
+    let is = |name: &str, value: Value| given.values().get(name) == Some(&value);
+    let target = given.text("system_id").unwrap_or_default();
+    let is_soft = is("stop_mode", "soft".into());
+    let erases = ["erase", "quick_erase", "secure_erase"]
+        .iter()
+        .any(|name| is(name, true.into()));
+
+    match call {
+        "subnet.delete" => Box::pin(check_subnet_deletion(client, given)).await,
+        _ if client.trusts_state => Ok(()),
+        "machine.release" if erases => {
+            by_state::check_erasure(&client.machine(target).get().await?)
+        }
+        "machine.power_off" if is_soft => {
+            let node = client.machine(target).get().await?;
+            by_state::check_soft_stop(&node.hostname, &node.power_type, &node.power_state)
+        }
+        "rack_controller.power_off" if is_soft => {
+            let node = client.rack_controllers().get(target).await?;
+            by_state::check_soft_stop(&node.hostname, &node.power_type, &node.power_state)
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Rejects an option that MAAS reads only for admins, if the user is known not to be one.
 pub(crate) async fn require_admin(client: &Client, option: &str) -> Result<(), Error> {
     let lacks_right = async {
@@ -46,7 +73,7 @@ pub(crate) async fn check_deploy_options(
 }
 
 /// Refuses to delete a subnet whose addresses nodes use, if MAAS would do so without `force` (`models/subnet.py`).
-pub(crate) async fn check_subnet_deletion(client: &Client, given: &CallArgs) -> Result<(), Error> {
+async fn check_subnet_deletion(client: &Client, given: &CallArgs) -> Result<(), Error> {
     /// The allocation types of DHCP leases and of discovered addresses.
     const TEMPORARY: [i64; 2] = [5, 6];
 

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use sdk_transport::{Error, definition::ToArg};
+use sdk_transport::{Error, Suggestion, definition::ToArg, message};
 use serde_json::{Value, json};
 
 use super::ignored_option_error;
 use crate::{
-    BlockDevice, BlockDeviceType, Interface, InterfaceType, Machine, NodeStatus, UpdateBlockDevice,
-    UpdateInterface, interface::mac_address,
+    BlockDevice, BlockDeviceType, Interface, InterfaceType, Machine, NodeStatus, PowerState,
+    UpdateBlockDevice, UpdateInterface, interface::mac_address,
 };
 
 /// The `node_type` of rack controllers, region controllers, and nodes that are both.
@@ -146,6 +146,44 @@ pub(crate) fn check_cache_device(machine: &Machine, wanted: i64) -> Result<(), E
             .with_hint(
                 "tag only the cache disk \"ssd\", or create the cache set and the bcache yourself",
             ),
+    )
+}
+
+/// MAAS accepts the release of a machine that is Ready or Releasing, and does nothing.
+pub(crate) fn check_erasure(machine: &Machine) -> Result<(), Error> {
+    if !matches!(machine.status, NodeStatus::Ready | NodeStatus::Releasing) {
+        return Ok(());
+    }
+    let circumstance = format!(
+        "for {}, which is {}",
+        machine.hostname,
+        machine.status.label()
+    );
+    Err(ignored_option_error("erase", &circumstance).with_hint(
+        "to erase its disks, allocate the machine once it is Ready, and then release it",
+    ))
+}
+
+/// Every other power driver cuts the power, whatever the stop mode.
+pub(crate) fn check_soft_stop(
+    hostname: &str,
+    power_type: &str,
+    state: &PowerState,
+) -> Result<(), Error> {
+    if ["ipmi", "manual"].contains(&power_type) || *state == PowerState::Off {
+        return Ok(());
+    }
+    Err(
+        Error::invalid_input(format!("cannot shut down {hostname} gracefully"))
+            .with_evidence(
+                "cause",
+                "MAAS supports graceful shutdown only for the power type ipmi",
+            )
+            .with_hint(message![
+                "shut the machine down from its operating system, or cut its power by setting ",
+                Suggestion::argument("stop_mode"),
+                " to `hard`"
+            ]),
     )
 }
 

@@ -11,9 +11,6 @@ pub(crate) mod by_state;
 
 use sdk_transport::{Error, Suggestion, message};
 
-pub(crate) const NOT_ERASED_WHEN_READY: &str =
-    "for a machine that is Ready; to erase its disks, allocate it first";
-
 /// Builds the error for an option that MAAS would ignore. `circumstance` completes the sentence.
 pub(crate) fn ignored_option_error(option: &str, circumstance: &str) -> Error {
     Error::invalid_input(message![

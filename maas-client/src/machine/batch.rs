@@ -283,7 +283,10 @@ impl<'a> Batch<'a> {
             Ok(()) => self.last_response_at = now,
             // Deployments survive a MAAS restart, so keep polling after a transient error.
             Err(error) => {
-                let is_retryable = is_transient_error(&error) && outage < self.deploy_timeout();
+                let may_be_wrong_url = error.is_unreadable_response() && self.tried.is_empty();
+                let is_retryable = is_transient_error(&error)
+                    && !may_be_wrong_url
+                    && outage < self.deploy_timeout();
                 return Err(error.with_retryable(is_retryable));
             }
         }
@@ -964,7 +967,7 @@ impl<'a> Batch<'a> {
 
 /// Whether the error may be temporary. Retrying the request could be harmful, but polling again is not.
 pub(super) fn is_transient_error(error: &Error) -> bool {
-    error.is_retryable() || error.kind() == ErrorKind::Unavailable
+    error.is_retryable() || error.is_unreadable_response() || error.kind() == ErrorKind::Unavailable
 }
 
 /// Formats the fatal problems of a machine as `hostname: problem, problem`.

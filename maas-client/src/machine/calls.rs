@@ -103,8 +103,9 @@ impl Machines {
     /// Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become its
     /// owner.
     ///
-    /// Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
-    /// you select them with `system_id`, `hostname` or `tags`.
+    /// Machines that are in maintenance mode (the tag `maintenance`) or reserved for a machine pool (a tag that starts
+    /// with `palette-maas_`) are skipped, unless you select them with `system_id`, `hostname` or `tags`. A VM that MAAS
+    /// composes for the request is deleted again if it misses a constraint, and a dry run composes none.
     ///
     /// The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
     /// case.
@@ -641,8 +642,9 @@ impl MachineHandle {
     ///
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) if the machine is locked or belongs to another user.
-    /// [`StateConflict`](ErrorKind::StateConflict) if its status does not allow a release. With `wait`, also the errors
-    /// of [`MachineHandle::wait_released`].
+    /// [`StateConflict`](ErrorKind::StateConflict) if its status does not allow a release.
+    /// [`InvalidInput`](ErrorKind::InvalidInput) for an erasure of a Ready or Releasing machine, which MAAS would skip.
+    /// With `wait`, also the errors of [`MachineHandle::wait_released`].
     pub async fn release(&self, options: &ReleaseOptions) -> Result<Machine, Error> {
         let begin = ReleaseOptions {
             wait: None,
@@ -682,7 +684,8 @@ impl MachineHandle {
     ///
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) if the machine is locked. [`Unavailable`](ErrorKind::Unavailable) if the BMC
-    /// is unreachable.
+    /// is unreachable. [`InvalidInput`](ErrorKind::InvalidInput) for a soft stop of a running machine without IPMI, whose
+    /// power MAAS would cut.
     #[post("machines/{system_id}/", op = "power_off", owner)]
     pub async fn power_off(&self, options: &PowerOffOptions) -> Result<Option<Machine>, Error>;
 

@@ -179,8 +179,7 @@ impl Allocation {
                 .release_unless_disks_are_lost(machine, &ReleaseOptions::new())
                 .await;
             if !result.as_ref().is_err_and(|error| {
-                is_transient_error(error)
-                    || matches!(error.kind(), ErrorKind::OutcomeUnknown | ErrorKind::Decode)
+                is_transient_error(error) || error.kind() == ErrorKind::OutcomeUnknown
             }) {
                 break;
             }

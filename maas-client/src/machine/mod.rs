@@ -3,6 +3,7 @@
 mod batch;
 mod borrow;
 mod calls;
+mod composed;
 mod deploy;
 mod deployable;
 mod diagnosis;
@@ -46,6 +47,7 @@ pub use options::{
     DeployOptions, MachineFilter, MachineUpdate, PowerOffOptions, PowerOnOptions, ReleaseOptions,
     StorageLayout, StorageLayoutOptions, TestOptions,
 };
+pub use power_address::matches_bmc_address;
 pub(crate) use reserved::ReservedTagCache;
 pub use reserved::{RESERVING_TAG, reserved_by};
 pub use status::{NodeStatus, PowerState, ScriptStatus};

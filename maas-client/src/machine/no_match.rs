@@ -12,7 +12,7 @@ use sdk_transport::{Error, Suggestion, definition::Options};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{MachineFilter, Machines, NodeStatus, reserved_by};
+use super::{MachineFilter, Machines, NodeStatus, reserved::excluding_tag};
 
 /// How long an explanation is cached, because callers often retry an allocation in a loop.
 const CACHE_TTL: Duration = Duration::from_secs(60);
@@ -221,7 +221,7 @@ impl Machines {
             let machines = self.list_as::<Seen>(&ready).await?.into_items();
             let names = machines
                 .into_iter()
-                .filter(|machine| reserved_by(&machine.tag_names, named).is_none())
+                .filter(|machine| excluding_tag(&machine.tag_names, named).is_none())
                 .map(|machine| machine.hostname);
             Ok::<_, Error>((name, names.collect::<BTreeSet<_>>()))
         });

@@ -21,6 +21,7 @@ use crate::{
     form::CommaList,
     interface::mac_address,
 };
+use sdk_transport::Suggestion;
 
 /// A filter for listing machines.
 ///
@@ -252,11 +253,33 @@ fn check_deploy_options(
     given: &Map<String, Value>,
     body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
-    let is_given = |name: &str| given.get(name).is_some_and(|value| !value.is_null());
-    if is_given("osystem") && !is_given("distro_series") {
-        sdk_transport::warning::warn(
+    let text = |name: &str| given.get(name).and_then(Value::as_str);
+    let hint = format!(
+        "name the image in {}",
+        Suggestion::argument("distro_series")
+    );
+    match (text("osystem"), text("distro_series")) {
+        // That is the default, unless an administrator has changed it.
+        (Some("ubuntu"), None) => sdk_transport::warning::warn(
             "MAAS ignores `osystem` and deploys its default image; set `distro_series` to choose one",
-        );
+        ),
+        (Some(_), None) => {
+            return Err(Problem::new(
+                "osystem",
+                format!("is ignored by MAAS, which would deploy its default image; {hint}"),
+            ));
+        }
+        (Some(system), Some(series))
+            if series
+                .split_once('/')
+                .is_some_and(|(other, _)| other != system) =>
+        {
+            return Err(Problem::new(
+                "osystem",
+                format!("differs from the system of \"{series}\"; {hint} alone"),
+            ));
+        }
+        _ => {}
     }
     user_data::validate_in_options(given, body)
 }
@@ -273,7 +296,8 @@ fn check_deploy_options(
 pub struct DeployOptions {
     /// The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image.
     pub distro_series: Option<String>,
-    /// Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+    /// Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`, which
+    /// must be set too.
     #[wire("-")]
     pub osystem: Option<String>,
     /// The kernel to deploy, such as `ga-22.04`.

@@ -79,6 +79,17 @@ impl PowerAddress {
     }
 }
 
+/// Returns whether the BMC address `stored` is the one that a user searches for. A search without a port finds every port.
+#[doc(hidden)]
+#[must_use]
+pub fn matches_bmc_address(stored: &str, wanted: &str) -> bool {
+    let addresses = PowerAddress::parse_address(stored).zip(PowerAddress::parse_address(wanted));
+    addresses.is_some_and(|(stored, wanted)| {
+        stored.compare_with(&wanted) != AddressMatch::Other
+            && (wanted.port.is_none() || wanted.port == stored.port)
+    })
+}
+
 /// Splits a host from its port. An IPv6 address without brackets has no port.
 fn split_host_port(host: &str) -> (&str, Option<u16>) {
     if let Some((ip, rest)) = host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {

@@ -7,7 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use super::{Machine, Machines, NodeStatus, ReleaseOptions};
-use crate::ignored_options::{NOT_ERASED_WHEN_READY, warn_of_ignored_option};
+use crate::ignored_options::by_state::check_erasure;
 
 /// The statuses from which MAAS starts a release.
 const RELEASABLE_STATUSES: &[NodeStatus] = &[
@@ -54,16 +54,14 @@ pub(super) async fn release(
         ..options.clone()
     };
     let erases = [options.erase, options.quick_erase, options.secure_erase].contains(&Some(true));
+    if erases {
+        machines.iter().try_for_each(check_erasure)?;
+    }
+
+    let client = api.client.trusting_state();
     let mut released: Vec<&Machine> = Vec::new();
-    for machine in &machines {
-        if machine.status == NodeStatus::Ready {
-            if erases {
-                let circumstance = format!("{NOT_ERASED_WHEN_READY} ({})", machine.hostname);
-                warn_of_ignored_option("erase", &circumstance);
-            }
-            continue;
-        }
-        let handle = api.client.machine(&machine.system_id);
+    for machine in machines.iter().filter(|it| it.status != NodeStatus::Ready) {
+        let handle = client.machine(&machine.system_id);
         if let Err(error) = handle.release(&begin).await {
             return Err(with_progress(error, machine, &released));
         }

@@ -1,4 +1,4 @@
-//! Keeps allocation away from machines that are reserved for a machine pool.
+//! Keeps allocation away from machines that are in maintenance mode, or reserved for a machine pool.
 //!
 //! A pool that keeps the same machines marks them with a tag. During redeployment, such a machine is Ready for a few
 //! seconds. MAAS could then allocate it to any user, with its data still on the disks.
@@ -39,6 +39,15 @@ pub fn reserved_by<'a>(tags: &'a [impl AsRef<str>], named: &[&str]) -> Option<&'
     tags.find(|tag| tag.starts_with(RESERVING_TAG) && !named.contains(tag))
 }
 
+const MAINTENANCE_TAG: &str = "maintenance";
+
+/// Like [`reserved_by`], but also returns the tag for maintenance mode.
+pub(super) fn excluding_tag<'a>(tags: &'a [String], named: &[&str]) -> Option<&'a str> {
+    let is_in_maintenance =
+        tags.iter().any(|tag| tag == MAINTENANCE_TAG) && !named.contains(&MAINTENANCE_TAG);
+    reserved_by(tags, named).or(is_in_maintenance.then_some(MAINTENANCE_TAG))
+}
+
 /// The pool tags of machines that MAAS has returned. Later requests exclude them, so that a retry loop does not keep
 /// allocating a pool's machines.
 #[derive(Debug, Default)]
@@ -61,7 +70,7 @@ impl MachineFilter {
         if names.iter().any(|names| names.is_some()) {
             return None;
         }
-        reserved_by(&machine.tag_names, &tag_strs(self.tags.as_ref()))
+        excluding_tag(&machine.tag_names, &tag_strs(self.tags.as_ref()))
     }
 }
 
@@ -91,10 +100,15 @@ impl DeployProblem {
     }
 
     pub(super) fn for_reservation_tag(tag: &str) -> Self {
+        let state = if tag == MAINTENANCE_TAG {
+            "in maintenance mode"
+        } else {
+            "reserved for a machine pool"
+        };
         Self {
             code: "reserved".to_owned(),
             message: format!(
-                "the machine is reserved for a machine pool by the tag \"{tag}\"; to use it anyway, select it by hostname or by that tag"
+                "the machine is {state} by the tag \"{tag}\"; to use it anyway, select it by hostname or by that tag"
             ),
             fatal: true,
             ..Self::default()
@@ -113,9 +127,10 @@ impl Machines {
         options: &AllocateOptions,
     ) -> Result<Machine, Error> {
         if options.system_id.is_some() || options.hostname.is_some() {
-            return self.allocate_unchecked(options).await;
+            return self.allocate_matching(options).await;
         }
 
+        let options = &self.without_maintenance(options).await?;
         let named = tag_strs(options.tags.as_ref());
         let mut known = self.client.reserved_tags().lock_tags().clone();
         loop {
@@ -126,7 +141,7 @@ impl Machines {
                 not_tags.extend(known.iter().cloned());
             }
 
-            let machine = match self.allocate_unchecked(&wanted).await {
+            let machine = match self.allocate_matching(&wanted).await {
                 Ok(machine) => machine,
                 // A cached tag was deleted along with its pool.
                 Err(error) if !known.is_empty() && error.fields().contains_key("not_tags") => {
@@ -166,6 +181,45 @@ impl Machines {
 
             known = self.refresh_reserved_tags(tag).await;
         }
+    }
+
+    /// Excludes the machines in maintenance mode up front, because a release would power such a machine off.
+    async fn without_maintenance(
+        &self,
+        options: &AllocateOptions,
+    ) -> Result<AllocateOptions, Error> {
+        let mut options = options.clone();
+        let named = [&options.tags, &options.not_tags]
+            .map(|tags| tag_strs(tags.as_ref()))
+            .concat();
+        if named.contains(&MAINTENANCE_TAG) {
+            return Ok(options);
+        }
+
+        Self::check_constraints(&options)?;
+        match self.client.tags().get(MAINTENANCE_TAG).await {
+            Ok(_) => options
+                .not_tags
+                .get_or_insert_default()
+                .push(MAINTENANCE_TAG.to_owned()),
+            Err(error) if error.kind() == ErrorKind::NotFound => {}
+            Err(error) => return Err(error.with_operation("machine.allocate")),
+        }
+        Ok(options)
+    }
+
+    /// Fails as the allocation would, so that invalid constraints cause no request.
+    fn check_constraints(options: &AllocateOptions) -> Result<(), Error> {
+        let mut definitions = Self::CALLS.calls.iter().map(|entry| &entry.definition);
+        let definition = definitions.find(|definition| definition.function == "post_allocate");
+        if let Some((definition, operation)) =
+            definition.and_then(|it| Some((it, it.operation.as_ref()?)))
+        {
+            let mut given = sdk_transport::definition::CallArgs::new();
+            given.put("options", options);
+            definition.request(operation, given)?;
+        }
+        Ok(())
     }
 
     /// Releases a machine that is reserved for a pool. It has only just been allocated, so its disks are untouched.

@@ -51,7 +51,11 @@ pub(super) fn validate_in_options(
         ("user_data", plain.map(|data| data.0)),
         ("user_data_base64", encoded),
     ] {
-        if let Some(error) = data.as_deref().and_then(super::user_data_size_error) {
+        let error = data.as_deref().and_then(|data| match str::from_utf8(data) {
+            Ok(text) => super::user_data_error(text),
+            Err(_) => super::user_data_size_error(data),
+        });
+        if let Some(error) = error {
             return Err(Problem::new(name, error));
         }
         for problem in data.map(user_data_problems).unwrap_or_default() {

@@ -468,10 +468,10 @@ async fn allocation_error_names_the_too_strict_constraint() {
         "{error}"
     );
     assert!(first.contains("`min_cpu` "), "{error}");
-    // The explanation is cached, so a retry sends only the allocation request.
+    // The explanation is cached, so a retry sends only the check for maintenance mode and the allocation request.
     testbed.history().clear();
     let again = maas.machines().allocate(&conditions).await.unwrap_err();
     assert_eq!(no_match_evidence(&again), first);
-    assert_eq!(testbed.history().requests().len(), 1);
+    assert_eq!(testbed.history().requests().len(), 2);
     testbed.stop().await;
 }

@@ -24,7 +24,7 @@ const UNREAD_FIELDS: &[(&str, &str, &str)] = &[
     (
         "machine.deploy",
         "osystem",
-        "the client warns unless `distro_series` selects the system",
+        "the call fails unless `distro_series` selects the system",
     ),
     ("machine.deploy", "wait", "the client waits"),
     ("machine.release", "wait", "the client waits"),
@@ -143,24 +143,18 @@ fn machine(system_id: &str, hostname: &str, status: NodeStatus) -> Value {
 }
 
 #[tokio::test]
-async fn release_many_erases_each_machine_once_and_skips_ready_machines() {
-    let region = Region::with(&[
-        (
-            "machines/aaaaaa/",
-            machine("aaaaaa", "one", NodeStatus::Deployed),
-        ),
-        (
-            "machines/bbbbbb/",
-            machine("bbbbbb", "two", NodeStatus::Ready),
-        ),
-    ])
+async fn release_many_erases_each_machine_once() {
+    let region = Region::with(&[(
+        "machines/aaaaaa/",
+        machine("aaaaaa", "one", NodeStatus::Deployed),
+    )])
     .await;
 
     let erase = ReleaseOptions::new().erase(true);
     let released = region
         .maas
         .machines()
-        .release_many(["aaaaaa", "bbbbbb", "aaaaaa"], &erase);
+        .release_many(["aaaaaa", "aaaaaa"], &erase);
     assert_eq!(released.await.unwrap(), ["aaaaaa"]);
     assert_eq!(region.writes().await, ["erase=true&quick_erase=false"]);
 }
@@ -502,12 +496,6 @@ async fn inapplicable_option_gives_a_warning() {
             json!({"bridge_type": "ovs"}),
             "bridge_type",
         ),
-        ("Machines.allocate", json!({"pool": "gpu"}), "pool"),
-        (
-            "MachineHandle.power_off",
-            json!({"system_id": "bbbbbb", "stop_mode": "soft"}),
-            "stop_mode",
-        ),
         (
             "BootResources.create",
             json!({"name": "a", "architecture": "b", "base_image": "c"}),
@@ -529,29 +517,25 @@ async fn inapplicable_option_gives_a_warning() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_the_erasure_of_a_ready_machine_gives_a_warning() {
+async fn only_the_erasure_of_a_ready_machine_is_refused() {
     let (_testbed, maas) = start_testbed().await;
     let deploy = DeployOptions::new().wait(true);
     maas.machine("node09").deploy(&deploy).await.unwrap();
     let erase = ReleaseOptions::new().quick_erase(true);
-
-    let (sender, warnings) = std::sync::mpsc::channel();
-    let listener = move |warning: &str| sender.send(warning.to_owned()).unwrap();
-    let releases = async {
-        maas.machine("node09").release(&erase).await.unwrap();
-        maas.machine("node19").release(&erase).await.unwrap();
+    let errors = [
+        maas.machine("node19").release(&erase).await.unwrap_err(),
         maas.machines()
-            .release_many(["node19"], &erase)
+            .release_many(["node09", "node19"], &erase)
             .await
-            .unwrap();
-    };
-    sdk_transport::warning::heard(listener, Box::pin(releases)).await;
-
-    let warnings: Vec<String> = warnings.try_iter().collect();
-    assert_eq!(warnings.len(), 2, "{warnings:?}");
-    assert!(
-        warnings
-            .iter()
-            .all(|warning| warning.contains("allocate it first"))
-    );
+            .unwrap_err(),
+    ];
+    for error in errors {
+        assert_eq!(error.kind(), ErrorKind::InvalidInput);
+        assert!(
+            error.message().contains("node19, which is Ready"),
+            "{error}"
+        );
+    }
+    let released = maas.machine("node09").release(&erase).await.unwrap();
+    assert_eq!(released.status, NodeStatus::DiskErasing);
 }

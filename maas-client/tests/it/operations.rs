@@ -730,7 +730,7 @@ async fn failed_step_rolls_back_earlier_steps() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn destructive_apply_each_requires_a_filter() {
+async fn apply_each_requires_a_filter() {
     let (testbed, maas) = start_testbed().await;
     let description = |text| serde_json::from_str(text).unwrap();
     let disks = description(
@@ -763,6 +763,8 @@ async fn destructive_apply_each_requires_a_filter() {
         assert!(wiped.contains(&"sdb".to_owned()), "{wiped:?}");
     }
     let tags = description(r#"{"tags": ["seen"]}"#);
+    machines.apply_each(&all, &tags).await.unwrap_err();
+    let all = all.not_tags(Vec::<String>::new());
     let everywhere = machines.apply_each(&all, &tags).await.unwrap();
     assert!(everywhere.len() > 20 && everywhere.iter().all(|it| it.code.is_none()));
     testbed.stop().await;

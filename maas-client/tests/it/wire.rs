@@ -105,7 +105,8 @@ async fn each_attempt_is_signed_afresh_and_retry_after_is_honoured() {
         .iter()
         .map(|request| oauth_parameter(request, "oauth_nonce"))
         .collect();
-    assert_eq!((requests.len(), nonces.len()), (3, 3));
+    // The first request checks for maintenance mode.
+    assert_eq!((requests.len(), nonces.len()), (4, 4));
 }
 
 #[tokio::test]
@@ -161,7 +162,11 @@ async fn gateway_timeout_retries_get_and_reports_unknown_outcome_for_post() {
         .await;
     let error = client
         .machines()
-        .allocate(&AllocateOptions::new().agent_name("c1"))
+        .allocate(
+            &AllocateOptions::new()
+                .agent_name("c1")
+                .not_tags("maintenance"),
+        )
         .await
         .unwrap_err();
     assert_eq!(
@@ -476,7 +481,7 @@ async fn truncated_allocate_or_release_response_has_unknown_outcome() {
     let client = client_builder(&url).build().unwrap();
     let error = client
         .machines()
-        .allocate(&AllocateOptions::new())
+        .allocate(&AllocateOptions::new().not_tags("maintenance"))
         .await
         .unwrap_err();
     assert_eq!(

@@ -183,6 +183,8 @@ impl ClientBuilder {
             base: Arc::new(base),
             credentials,
             name_cache: NameCache::default(),
+            sends_whole_objects: false,
+            only_project: Some(Arc::default()),
             scope: match self.project {
                 Some(project) => Scope::Project(Arc::new(ProjectScope::new(project))),
                 None => Scope::Tenant,

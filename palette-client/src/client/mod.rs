@@ -2,6 +2,7 @@
 
 mod builder;
 mod by_name;
+mod only_project;
 mod send;
 mod service;
 
@@ -57,8 +58,12 @@ pub struct Client {
     scope: Scope,
     /// The project of the client that [`Client::tenant`] was called on, in which gateways may still be readable.
     former_project: Option<Arc<ProjectScope>>,
+    /// Present until a scope is selected.
+    only_project: Option<Arc<only_project::OnlyProject>>,
     pub(crate) credentials: Arc<Credentials>,
     name_cache: NameCache,
+    /// Whether an update sends only what it is given, and thereby resets the rest.
+    pub(crate) sends_whole_objects: bool,
 }
 
 /// The project or tenant that a client's calls apply to.
@@ -151,6 +156,7 @@ impl Client {
         Self {
             scope: Scope::Tenant,
             former_project,
+            only_project: None,
             ..self.clone()
         }
     }
@@ -250,7 +256,10 @@ impl Client {
         if response.body().is_empty() {
             return Ok(Value::Null);
         }
-        lenient::decode(response.body()).map_err(|error| self.http.unreadable("call", &error))
+        lenient::decode(response.body()).map_err(|error| match method {
+            Method::GET => self.http.unreadable("call", &error),
+            _ => self.http.unreadable_after_write("call", &error),
+        })
     }
 
     /// Returns the base URL of Palette, without the API version.
@@ -317,5 +326,15 @@ impl fmt::Debug for Client {
             .field("url", &self.base.as_str())
             .field("scope", &scope)
             .finish_non_exhaustive()
+    }
+}
+
+impl Client {
+    /// Returns a client for a caller that reads each object itself, and removes a setting by omitting it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sending_whole_objects(mut self) -> Self {
+        self.sends_whole_objects = true;
+        self
     }
 }

@@ -7,12 +7,15 @@ use http::Response;
 use sdk_transport::{
     Call, Error, ErrorKind, HttpClient, List, Page, Pager,
     definition::{
-        CallArgs, Definition, NameResolver, Operation, Readable, Type, part, read_answer,
+        CallArgs, Definition, NameResolver, Operation, Readable, Request, Type, part, read_answer,
         read_element,
     },
 };
 
+use super::only_project::is_for_existing_cluster;
 use super::{Client, Scope, is_uid};
+use crate::MASK;
+use crate::keeping::find_mask;
 use crate::local_fields::LocalFields;
 use crate::{
     cursor::Cursor,
@@ -110,11 +113,19 @@ impl Client {
         operation: &'static Operation,
         args: CallArgs,
     ) -> Result<Option<Response<Bytes>>, Error> {
+        let given =
+            (!self.sends_whole_objects && operation.method != "GET").then(|| args.values().clone());
         let Some(mut request) = definition.request(operation, args)? else {
             return Ok(None);
         };
         for secret in request.secrets.drain(..) {
             self.http.learn_secret(&secret);
+        }
+        if let Some(given) = given {
+            let kept =
+                Box::pin(self.keep_omitted(definition, operation, &given, &mut request)).await;
+            kept.and_then(|()| reject_masks(&request))
+                .map_err(|error| error.with_operation(definition.name))?;
         }
         let build = |project: Option<&str>| {
             request::build_call(&self.base, definition, operation, request.clone(), project)
@@ -134,7 +145,7 @@ impl Client {
     async fn send_in_either_scope(
         &self,
         definition: &'static Definition,
-        build: impl Fn(Option<&str>) -> Result<Call, Error>,
+        build: impl Fn(Option<&str>) -> Result<Call, Error> + Sync,
     ) -> Result<Response<Bytes>, Error> {
         let first = self.send_scoped(&self.http, false, &build).await;
         let other_scope = match (&self.scope, &self.former_project) {
@@ -167,12 +178,12 @@ impl Client {
         }
     }
 
-    /// Sends a call in the client's scope. If the session token is rejected, renews it and retries once.
+    /// Sends a call in the client's scope.
     pub(super) async fn send_scoped(
         &self,
         http: &HttpClient,
         tenant: bool,
-        build: impl Fn(Option<&str>) -> Result<Call, Error>,
+        build: impl Fn(Option<&str>) -> Result<Call, Error> + Sync,
     ) -> Result<Response<Bytes>, Error> {
         // Validate the request before resolving the project name.
         let call = build(None)?;
@@ -180,15 +191,29 @@ impl Client {
             Scope::Project(_) if !tenant => build(self.project_uid().await?.as_deref())?,
             _ => call,
         };
+        match (&self.scope, &self.only_project) {
+            (Scope::Tenant, Some(only)) if !tenant && is_for_existing_cluster(&call) => {
+                Box::pin(only.send(self, http, &build)).await
+            }
+            _ => self.send_authorized(http, &call).await,
+        }
+    }
+
+    /// If the session token is rejected, renews it and retries once.
+    pub(super) async fn send_authorized(
+        &self,
+        http: &HttpClient,
+        call: &Call,
+    ) -> Result<Response<Bytes>, Error> {
         if call.request.extensions().get::<Anonymous>().is_some() {
-            return http.execute(&call).await;
+            return http.execute(call).await;
         }
         // Boxed because a renewal calls this function recursively.
         let token = Box::pin(self.ensure_fresh_token(None)).await?;
-        match http.execute(&call).await {
+        match http.execute(call).await {
             Err(error) if token.is_some() && error.kind() == ErrorKind::Unauthorized => {
                 Box::pin(self.ensure_fresh_token(token.as_ref())).await?;
-                http.execute(&call).await
+                http.execute(call).await
             }
             response => response,
         }
@@ -209,7 +234,12 @@ impl Client {
         json_path
             .map_or(Ok(Some(body)), |path| part(body, path))
             .and_then(|part| read(part.unwrap_or(b"null")))
-            .map_err(|error| self.http.unreadable(definition.name, &error))
+            .map_err(|error| match &definition.operation {
+                Some(operation) if !operation.reads => {
+                    self.http.unreadable_after_write(definition.name, &error)
+                }
+                _ => self.http.unreadable(definition.name, &error),
+            })
     }
 
     pub(crate) async fn json<T: Readable>(
@@ -364,6 +394,31 @@ impl Client {
             }
         })
     }
+}
+
+fn reject_masks(request: &Request) -> Result<(), Error> {
+    let mut fields = request.body.iter().flatten();
+    let in_files = || {
+        let mut files = request.files.iter().flatten();
+        files.find_map(|(name, content)| {
+            let text = || String::from_utf8_lossy(content).into();
+            find_mask(
+                name,
+                &serde_json::from_slice(content).unwrap_or_else(|_| text()),
+            )
+            .map(|_| *name)
+        })
+    };
+    let Some(name) = fields
+        .find_map(|(name, value)| find_mask(name, value))
+        .or_else(in_files)
+    else {
+        return Ok(());
+    };
+    Err(Error::invalid_input(format!(
+        "\"{name}\" has the mask {MASK}, which Palette would store in place of the secret"
+    ))
+    .with_hint("pass the real value, or omit the setting"))
 }
 
 /// Whether the request lists or gets gateways, or tests a MAAS API key through one.

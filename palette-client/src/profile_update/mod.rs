@@ -2,6 +2,7 @@
 //!
 //! Palette's update contains only the profile's values, so the client must merge the cluster's overrides into it.
 
+mod attaching;
 mod baselines;
 mod manifests;
 mod notices;
@@ -105,6 +106,7 @@ impl<'a> PendingUpdates<'a> {
                 let update = PackUpdate {
                     cluster,
                     profile,
+                    offered_in: &profile.uid,
                     current,
                     offered,
                     deviations: baselines.pack_deviations(attached, &pack.name),
@@ -142,6 +144,7 @@ impl ClusterHandle {
         let update = PackUpdate {
             cluster: self,
             profile: copy,
+            offered_in: &copy.uid,
             current,
             offered,
             deviations: baselines.pack_deviations(copy, &current.name),
@@ -169,6 +172,7 @@ impl ClusterHandle {
             let update = PackUpdate {
                 cluster: self,
                 profile: copy,
+                offered_in: &copy.uid,
                 current,
                 offered,
                 deviations: baselines.pack_deviations(copy, name),

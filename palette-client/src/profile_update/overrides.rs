@@ -27,6 +27,8 @@ const PRESERVED_GATEWAY_KEYS: &[&str] = &[
 pub(super) struct PackUpdate<'a> {
     pub(super) cluster: &'a ClusterHandle,
     pub(super) profile: &'a ClusterProfileTemplate,
+    /// The UID of the profile version that has `offered`.
+    pub(super) offered_in: &'a str,
     /// The cluster's current copy of the pack.
     pub(super) current: &'a Pack,
     pub(super) offered: &'a Pack,
@@ -149,7 +151,7 @@ impl PackUpdate<'_> {
             return Ok(current);
         }
 
-        let profile = self.cluster.client.cluster_profile(&self.profile.uid);
+        let profile = self.cluster.client.cluster_profile(self.offered_in);
         let mut offered = profile.published_manifests(self.offered).await?;
         let config = self.fetch_override_flags().await?;
         let was_published = |manifest: &ManifestOptions| {

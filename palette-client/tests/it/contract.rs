@@ -5,6 +5,7 @@
 mod answers;
 mod operations;
 mod spec;
+mod updates;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -74,6 +75,8 @@ fn client_for(recorder: Arc<RecordingTransport>) -> Client {
         .shared_transport(recorder)
         .build()
         .unwrap()
+        // What an update reads first is tested in `updates`.
+        .sending_whole_objects()
 }
 
 /// The generated values are not UIDs, so the client first looks for objects with those names.

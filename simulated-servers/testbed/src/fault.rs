@@ -38,6 +38,8 @@ pub enum FaultKind {
     },
     /// Replaces the response body with bytes that are neither text nor JSON. The headers are unchanged.
     Garbage,
+    /// Rejects the requests beyond 20 in a simulated second, after a burst of 60, as the nginx of MAAS 3.7.4 does.
+    RateLimit,
     /// Replaces the response's `Content-Type` header.
     ContentType {
         /// The value of the `Content-Type` header.
@@ -62,6 +64,7 @@ impl FaultKind {
             Self::Status { .. } => "status",
             Self::Cut { .. } => "cut",
             Self::Garbage => "garbage",
+            Self::RateLimit => "rate_limit",
             Self::ContentType { .. } => "content_type",
             Self::Trouble { .. } => "trouble",
         }
@@ -194,6 +197,27 @@ struct FaultRegistry {
     orders: Vec<OrderedFault>,
     last_id: u64,
     rng: fastrand::Rng,
+    bucket: LeakyBucket,
+}
+
+/// The state of nginx's `limit_req`.
+#[derive(Debug, Default)]
+struct LeakyBucket {
+    /// The time at which the admitted requests have drained.
+    empty_ms: i64,
+}
+
+impl LeakyBucket {
+    const INTERVAL_MS: i64 = 50;
+    const BURST: i64 = 60;
+
+    fn admits(&mut self, now_ms: i64) -> bool {
+        let is_admitted = self.empty_ms - now_ms <= Self::BURST * Self::INTERVAL_MS;
+        if is_admitted {
+            self.empty_ms = self.empty_ms.max(now_ms) + Self::INTERVAL_MS;
+        }
+        is_admitted
+    }
 }
 
 impl Faults {
@@ -203,6 +227,7 @@ impl Faults {
                 orders: Vec::new(),
                 last_id: 0,
                 rng: fastrand::Rng::with_seed(seed),
+                bucket: LeakyBucket::default(),
             })),
         }
     }
@@ -236,7 +261,9 @@ impl Faults {
 
     /// Removes all injected faults.
     pub fn clear(&self) {
-        self.lock_registry().orders.clear();
+        let mut registry = self.lock_registry();
+        registry.orders.clear();
+        registry.bucket = LeakyBucket::default();
     }
 
     pub(crate) fn reseed(&self, seed: u64) {
@@ -248,9 +275,15 @@ impl Faults {
         method: &str,
         path: &str,
         query: &str,
+        now_ms: i64,
     ) -> Option<Fault> {
         let mut orders = self.lock_registry();
-        let FaultRegistry { orders, rng, .. } = &mut *orders;
+        let FaultRegistry {
+            orders,
+            rng,
+            bucket,
+            ..
+        } = &mut *orders;
         for order in orders.iter_mut() {
             if order
                 .fault
@@ -262,6 +295,9 @@ impl Faults {
             }
             if order.fault.skip > 0 {
                 order.fault.skip -= 1;
+                continue;
+            }
+            if order.fault.kind == FaultKind::RateLimit && bucket.admits(now_ms) {
                 continue;
             }
             if rng.f64() < order.fault.probability {

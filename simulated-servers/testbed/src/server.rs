@@ -217,13 +217,19 @@ async fn respond_with_faults(
         parts.headers.entry("x-forwarded-proto").or_insert(scheme);
     }
 
-    let fault = shared
-        .faults
-        .trigger_matching_fault(method.as_str(), &path, &query);
+    let fault = shared.faults.trigger_matching_fault(
+        method.as_str(),
+        &path,
+        &query,
+        shared.clock.now_millis(),
+    );
     let handled = !matches!(
         &fault,
         Some(Fault {
-            kind: FaultKind::Refuse | FaultKind::ResetAfterHeaders | FaultKind::Status { .. },
+            kind: FaultKind::Refuse
+                | FaultKind::ResetAfterHeaders
+                | FaultKind::RateLimit
+                | FaultKind::Status { .. },
             deed_done: false,
             ..
         })
@@ -277,7 +283,7 @@ async fn dispatch_by_path(shared: &ServerState, parts: &Parts, body: &Bytes) -> 
     };
     let mut response = if is_maas_path(path) {
         shared.region.answer(parts, body)
-    } else if within("/v1") {
+    } else if within("/v1") || within("/v2") {
         shared.palette.handle_api_request(parts, body)
     } else if within("/kubernetes") {
         shared.palette.handle_kubernetes_request(parts, body)
@@ -346,6 +352,15 @@ fn apply_fault(
             if let Some(seconds) = retry_after {
                 headers.insert(header::RETRY_AFTER, HeaderValue::from(seconds));
             }
+            Ok(answer)
+        }
+        FaultKind::RateLimit => {
+            let page = "<html><body><center><h1>503 Service Temporarily Unavailable</h1></center><hr><center>nginx</center></body></html>";
+            let mut answer = Response::new(full_body(page.into()));
+            *answer.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
+            answer
+                .headers_mut()
+                .insert(header::CONTENT_TYPE, HeaderValue::from_static("text/html"));
             Ok(answer)
         }
         FaultKind::Garbage => {

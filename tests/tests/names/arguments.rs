@@ -57,10 +57,11 @@ pub(crate) fn build(
             .split_first()
             .filter(|(first, _)| first.name == field.name)
             .map(|(_, rest)| rest);
-        // A node pool's size and an account's credentials are optional only in their types.
+        // A node pool's size and an account's credentials are optional only in their types. An update cannot
+        // read whether a gateway's account is shared.
         let is_optional = field.kind.required().1
             && field.wire != "poolConfig/size"
-            && field.name != "credentials";
+            && !["credentials", "share_with_projects"].contains(&field.name);
         if rest.is_none() && (is_optional || matches!(field.kind, Type::Wait)) {
             continue;
         }

@@ -405,6 +405,7 @@ impl<'a> Package<'a> {
             &[
                 ("ANY", has("= ANY")),
                 ("KEEP", has("= KEEP")),
+                ("UNSET", has("= UNSET")),
                 named("Secret"),
                 named("TestbedClock as Clock"),
                 named("WaitProgress"),
@@ -680,8 +681,17 @@ impl<'a> Package<'a> {
             match argument.kind {
                 Type::Record(record) if record().input.is_some() => {
                     let filter = record().input.as_ref().is_some_and(|input| input.filter);
+                    let keeps_omitted = self.info.title.contains("Palette")
+                        && (call.function.starts_with("update")
+                            || call.function.starts_with("set_"));
                     for field in record().fields {
-                        named.push(self.option_to_parameter(field, filter)?);
+                        let mut parameter =
+                            self.option_to_parameter(field, filter, keeps_omitted)?;
+                        // This call needs a filter, which may be an explicit `ANY`.
+                        if filter && call.function == "apply_each" {
+                            parameter.default = parameter.default.map(|_| "UNSET");
+                        }
+                        named.push(parameter);
                     }
                     named.push(Parameter {
                         name: "extra",
@@ -703,7 +713,11 @@ impl<'a> Package<'a> {
                     positional.push(Parameter {
                         name: argument.name,
                         kind,
-                        default: optional.then_some("None"),
+                        // Python allows no required parameter after an optional one, so the call reports its absence.
+                        default: optional.then_some("None").or(positional
+                            .last()
+                            .and_then(|last: &Parameter| last.default)
+                            .map(|_| "UNSET")),
                         doc: self.translate_doc(argument.doc)?.text,
                     });
                 }
@@ -846,6 +860,7 @@ impl<'a> Package<'a> {
         &self,
         field: &'static Field,
         filter: bool,
+        keeps_omitted: bool,
     ) -> Result<Parameter, String> {
         let mut kind = self.argument_type(field);
         let mut doc = self.translate_doc(field.doc)?.text;
@@ -859,6 +874,10 @@ impl<'a> Package<'a> {
                 Some("KEEP")
             }
             Type::Optional(_) if filter => Some("ANY"),
+            Type::Boolean if keeps_omitted => {
+                kind += " | None";
+                Some("None")
+            }
             Type::Boolean => Some("False"),
             _ if is_required(&field.kind) => None,
             _ => {
@@ -928,7 +947,7 @@ impl<'a> Package<'a> {
 
         let mut settings = Vec::new();
         for field in Settings::record().fields {
-            let mut setting = self.option_to_parameter(field, false)?;
+            let mut setting = self.option_to_parameter(field, false, false)?;
             if field.name.ends_with("_file") {
                 setting.kind = setting.kind.replacen("str", "str | PathLike[str]", 1);
             }

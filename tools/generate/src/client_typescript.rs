@@ -43,6 +43,7 @@ const RUNTIME_VALUES: &[&str] = &[
     "Calls",
     "definite",
     "definiteWithin",
+    "deliberate",
     "key",
     "named",
 ];
@@ -549,11 +550,21 @@ impl<'a> File<'a> {
                         .map(|field| format!(", '{}'", field.name))
                         .collect();
                     let given = match (input.filter, filters.as_str()) {
+                        (true, _) if call.function == "apply_each" => {
+                            format!("{}({name})", self.import_name("deliberate"))
+                        }
                         (true, _) => format!("{}({name})", self.import_name("definite")),
                         (false, "") => name.to_owned(),
                         _ => format!("{}({name}{filters})", self.import_name("definiteWithin")),
                     };
                     options = (name, given, mark);
+                }
+                Type::Optional(_) if call.is_leading_optional(name) => {
+                    parameters.push(format!(
+                        "{name}: {} | undefined",
+                        self.argument_type(argument)
+                    ));
+                    arguments.push(name.to_owned());
                 }
                 Type::Optional(_) => {
                     // Disallow `undefined` for an object reference: without the reference, some calls apply to all
@@ -675,6 +686,9 @@ impl<'a> File<'a> {
             names => format!("{{ {} }}", names.join(", ")),
         };
         let arguments = match &whole {
+            Some(_) if call.is_leading_optional(call.arguments[0].name) => {
+                format!("{}({arguments}, 1)", self.import_name("named"))
+            }
             Some(_) => format!("{}({arguments})", self.import_name("named")),
             None => arguments,
         };
@@ -728,7 +742,8 @@ fn single_object_type(
     call: &Definition,
 ) -> Option<String> {
     let is_plain = |field: &&Field| {
-        let is_word = matches!(field.kind, Type::Text | Type::Choice(_));
+        let is_word = matches!(field.kind, Type::Text | Type::Choice(_))
+            || call.is_leading_optional(field.name);
         field.of.is_empty() && (is_word || matches!(field.kind, Type::Integer | Type::Count))
     };
     call.arguments.first().filter(is_plain)?;
@@ -736,6 +751,10 @@ fn single_object_type(
         .iter()
         .all(|parameter| !parameter.contains(" = "));
     let parameters = parameters.join("; ");
+    let parameters = match call.arguments.first() {
+        Some(first) if call.is_leading_optional(first.name) => parameters.replacen(':', "?:", 1),
+        _ => parameters,
+    };
     let options = kinds.join(" & ");
     let required = if call.fields().any(has_snake_case_name) {
         format!("AnyCase<{{ {parameters} }}>")

@@ -206,7 +206,12 @@ pub(crate) async fn print_write_requests(
     send_creation_requests(servers, input).await?;
     shown("Create: requests that would be sent", 3);
 
-    let cluster = servers.palette.cluster(PLACEHOLDER_UID);
+    // The cluster does not exist, so an update cannot read it first.
+    let cluster = servers
+        .palette
+        .clone()
+        .sending_whole_objects()
+        .cluster(PLACEHOLDER_UID);
     match input.with_next_profile_version(servers).await? {
         None => show.print_labelled_value(
             "upgrade",

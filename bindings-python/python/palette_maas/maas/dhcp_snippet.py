@@ -105,7 +105,7 @@ class DhcpSnippets(Calls):
 
     @checked
     def list(self, *, timeout: float | timedelta | None = None) -> List[DhcpSnippet]:
-        """Lists all DHCP snippets.
+        """Lists all DHCP snippets. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -114,7 +114,7 @@ class DhcpSnippets(Calls):
 
     @checked
     def get(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> DhcpSnippet:
-        """Gets a DHCP snippet.
+        """Gets a DHCP snippet. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -139,7 +139,8 @@ class DhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
+        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator. Supported up to version
+        3.8.
 
         Args:
             description: A description of the DHCP snippet.
@@ -220,7 +221,7 @@ class DhcpSnippets(Calls):
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
         """Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
-        `-1`. Requires an administrator.
+        `-1`. Requires an administrator. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -232,7 +233,7 @@ class DhcpSnippets(Calls):
 
     @checked
     def delete(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
+        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -250,7 +251,7 @@ class AsyncDhcpSnippets(Calls):
 
     @checked
     async def list(self, *, timeout: float | timedelta | None = None) -> List[DhcpSnippet]:
-        """Lists all DHCP snippets.
+        """Lists all DHCP snippets. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -259,7 +260,7 @@ class AsyncDhcpSnippets(Calls):
 
     @checked
     async def get(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> DhcpSnippet:
-        """Gets a DHCP snippet.
+        """Gets a DHCP snippet. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -284,7 +285,8 @@ class AsyncDhcpSnippets(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
-        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator.
+        """Creates a DHCP snippet. `value` uses `dhcpd.conf` syntax. Requires an administrator. Supported up to version
+        3.8.
 
         Args:
             description: A description of the DHCP snippet.
@@ -365,7 +367,7 @@ class AsyncDhcpSnippets(Calls):
         timeout: float | timedelta | None = None,
     ) -> DhcpSnippet:
         """Reverts a DHCP snippet to an earlier revision. `to` is a revision ID, or a negative number of steps such as
-        `-1`. Requires an administrator.
+        `-1`. Requires an administrator. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -377,7 +379,7 @@ class AsyncDhcpSnippets(Calls):
 
     @checked
     async def delete(self, dhcp_snippet: int | DhcpSnippet, *, timeout: float | timedelta | None = None) -> bool:
-        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator.
+        """Deletes a DHCP snippet. Returns whether it existed. Requires an administrator. Supported up to version 3.8.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

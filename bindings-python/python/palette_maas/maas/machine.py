@@ -12,7 +12,7 @@ from .._calls import Handle, checked
 from .._list import List
 from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
-from .._native import ANY, KEEP, Secret, WaitProgress
+from .._native import ANY, KEEP, UNSET, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 from . import _borrow
@@ -344,7 +344,9 @@ class DeployOptions(TypedDict):
     distro_series: NotRequired[str]
     """The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image."""
     osystem: NotRequired[str]
-    """Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`."""
+    """Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`, which
+    must be set too.
+    """
     hwe_kernel: NotRequired[str]
     """The kernel to deploy, such as `ga-22.04`."""
     user_data: NotRequired[str | bytes]
@@ -1803,7 +1805,8 @@ class MachineHandle(Handle):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
-            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`,
+                which must be set too.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -1903,7 +1906,8 @@ class MachineHandle(Handle):
 
         Raises:
             `ForbiddenError` if the machine is locked or belongs to another user. `StateConflictError` if its status
-                does not allow a release. With `wait`, also the errors of `MachineHandle.wait_released`.
+                does not allow a release. `InvalidInputError` for an erasure of a Ready or Releasing machine, which MAAS
+                would skip. With `wait`, also the errors of `MachineHandle.wait_released`.
         """
         return self._client.invoke("MachineHandle.release", {
             "system_id": self.system_id,
@@ -1982,7 +1986,8 @@ class MachineHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable.
+            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable. `InvalidInputError`
+                for a soft stop of a running machine without IPMI, whose power MAAS would cut.
         """
         return self._client.invoke("MachineHandle.power_off", {
             "system_id": self.system_id,
@@ -3179,7 +3184,8 @@ class AsyncMachineHandle(Handle):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
-            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`,
+                which must be set too.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -3279,7 +3285,8 @@ class AsyncMachineHandle(Handle):
 
         Raises:
             `ForbiddenError` if the machine is locked or belongs to another user. `StateConflictError` if its status
-                does not allow a release. With `wait`, also the errors of `MachineHandle.wait_released`.
+                does not allow a release. `InvalidInputError` for an erasure of a Ready or Releasing machine, which MAAS
+                would skip. With `wait`, also the errors of `MachineHandle.wait_released`.
         """
         return await self._client.invoke("MachineHandle.release", {
             "system_id": self.system_id,
@@ -3361,7 +3368,8 @@ class AsyncMachineHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable.
+            `ForbiddenError` if the machine is locked. `UnavailableError` if the BMC is unreachable. `InvalidInputError`
+                for a soft stop of a running machine without IPMI, whose power MAAS would cut.
         """
         return await self._client.invoke("MachineHandle.power_off", {
             "system_id": self.system_id,
@@ -4265,53 +4273,51 @@ class Machines(_borrow.Machines):
         self,
         description: Mapping[str, Any],
         *,
-        hostname: str | Sequence[str] = ANY,
-        system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = ANY,
-        mac_address: str | Sequence[str] = ANY,
-        zone: str | maas.Zone | Sequence[str | maas.Zone] = ANY,
-        not_zone: str | maas.Zone | Sequence[str | maas.Zone] = ANY,
-        pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = ANY,
-        not_pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = ANY,
-        tags: str | Sequence[str] = ANY,
-        not_tags: str | Sequence[str] = ANY,
-        status: NodeStatusName | Sequence[NodeStatusName] = ANY,
-        owner: str | Sequence[str] = ANY,
-        power_state: PowerState | Sequence[PowerState] = ANY,
-        architecture: str | Sequence[str] = ANY,
-        domain: str | maas.Domain | Sequence[str | maas.Domain] = ANY,
-        agent_name: str | Sequence[str] = ANY,
-        not_hostname: str | Sequence[str] = ANY,
-        not_system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = ANY,
-        not_status: NodeStatusName | Sequence[NodeStatusName] = ANY,
-        not_owner: str | Sequence[str] = ANY,
-        not_domain: str | maas.Domain | Sequence[str | maas.Domain] = ANY,
-        not_architecture: str | Sequence[str] = ANY,
-        min_cpu: int = ANY,
-        min_memory_mib: int = ANY,
-        disk_constraints: Sequence[maas.DiskConstraint | Mapping[str, Any]] = ANY,
-        interface_constraints: Sequence[maas.InterfaceConstraint | Mapping[str, Any]] = ANY,
-        storage: str = ANY,
-        interfaces: str = ANY,
-        subnets: str | Sequence[str] = ANY,
-        not_subnets: str | Sequence[str] = ANY,
-        vlans: str | Sequence[str] = ANY,
-        not_vlans: str | Sequence[str] = ANY,
-        fabrics: str | Sequence[str] = ANY,
-        not_fabrics: str | Sequence[str] = ANY,
-        min_link_speed: int = ANY,
-        devices: str | Sequence[str] = ANY,
-        pod: str = ANY,
-        not_pod: str = ANY,
-        pod_type: str = ANY,
-        not_pod_type: str = ANY,
+        hostname: str | Sequence[str] = UNSET,
+        system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = UNSET,
+        mac_address: str | Sequence[str] = UNSET,
+        zone: str | maas.Zone | Sequence[str | maas.Zone] = UNSET,
+        not_zone: str | maas.Zone | Sequence[str | maas.Zone] = UNSET,
+        pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = UNSET,
+        not_pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = UNSET,
+        tags: str | Sequence[str] = UNSET,
+        not_tags: str | Sequence[str] = UNSET,
+        status: NodeStatusName | Sequence[NodeStatusName] = UNSET,
+        owner: str | Sequence[str] = UNSET,
+        power_state: PowerState | Sequence[PowerState] = UNSET,
+        architecture: str | Sequence[str] = UNSET,
+        domain: str | maas.Domain | Sequence[str | maas.Domain] = UNSET,
+        agent_name: str | Sequence[str] = UNSET,
+        not_hostname: str | Sequence[str] = UNSET,
+        not_system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = UNSET,
+        not_status: NodeStatusName | Sequence[NodeStatusName] = UNSET,
+        not_owner: str | Sequence[str] = UNSET,
+        not_domain: str | maas.Domain | Sequence[str | maas.Domain] = UNSET,
+        not_architecture: str | Sequence[str] = UNSET,
+        min_cpu: int = UNSET,
+        min_memory_mib: int = UNSET,
+        disk_constraints: Sequence[maas.DiskConstraint | Mapping[str, Any]] = UNSET,
+        interface_constraints: Sequence[maas.InterfaceConstraint | Mapping[str, Any]] = UNSET,
+        storage: str = UNSET,
+        interfaces: str = UNSET,
+        subnets: str | Sequence[str] = UNSET,
+        not_subnets: str | Sequence[str] = UNSET,
+        vlans: str | Sequence[str] = UNSET,
+        not_vlans: str | Sequence[str] = UNSET,
+        fabrics: str | Sequence[str] = UNSET,
+        not_fabrics: str | Sequence[str] = UNSET,
+        min_link_speed: int = UNSET,
+        devices: str | Sequence[str] = UNSET,
+        pod: str = UNSET,
+        not_pod: str = UNSET,
+        pod_type: str = UNSET,
+        not_pod_type: str = UNSET,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Applied]:
         """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
 
-        Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
-        required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or
-        `only`.
+        The filter is required. To select every machine, pass `ANY` for a condition, or an empty `not_tags`.
 
         Args:
             hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
@@ -4363,8 +4369,8 @@ class Machines(_borrow.Machines):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the description requires a filter and the filter is empty, or the errors of
-                `Machines.list`. An error for a single machine is reported in that machine's result.
+            `InvalidInputError` if the filter is empty, or the errors of `Machines.list`. An error for a single machine
+                is reported in that machine's result.
         """
         return self._client.invoke("Machines.apply_each", {
             "description": description,
@@ -4632,8 +4638,9 @@ class Machines(_borrow.Machines):
         """Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become
         its owner.
 
-        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
-        you select them with `system_id`, `hostname` or `tags`.
+        Machines that are in maintenance mode (the tag `maintenance`) or reserved for a machine pool (a tag that
+        starts with `palette-maas_`) are skipped, unless you select them with `system_id`, `hostname` or `tags`. A VM
+        that MAAS composes for the request is deleted again if it misses a constraint, and a dry run composes none.
 
         The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
         case.
@@ -5401,7 +5408,8 @@ class Machines(_borrow.Machines):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
-            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`,
+                which must be set too.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -5832,53 +5840,51 @@ class AsyncMachines(_borrow.AsyncMachines):
         self,
         description: Mapping[str, Any],
         *,
-        hostname: str | Sequence[str] = ANY,
-        system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = ANY,
-        mac_address: str | Sequence[str] = ANY,
-        zone: str | maas.Zone | Sequence[str | maas.Zone] = ANY,
-        not_zone: str | maas.Zone | Sequence[str | maas.Zone] = ANY,
-        pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = ANY,
-        not_pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = ANY,
-        tags: str | Sequence[str] = ANY,
-        not_tags: str | Sequence[str] = ANY,
-        status: NodeStatusName | Sequence[NodeStatusName] = ANY,
-        owner: str | Sequence[str] = ANY,
-        power_state: PowerState | Sequence[PowerState] = ANY,
-        architecture: str | Sequence[str] = ANY,
-        domain: str | maas.Domain | Sequence[str | maas.Domain] = ANY,
-        agent_name: str | Sequence[str] = ANY,
-        not_hostname: str | Sequence[str] = ANY,
-        not_system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = ANY,
-        not_status: NodeStatusName | Sequence[NodeStatusName] = ANY,
-        not_owner: str | Sequence[str] = ANY,
-        not_domain: str | maas.Domain | Sequence[str | maas.Domain] = ANY,
-        not_architecture: str | Sequence[str] = ANY,
-        min_cpu: int = ANY,
-        min_memory_mib: int = ANY,
-        disk_constraints: Sequence[maas.DiskConstraint | Mapping[str, Any]] = ANY,
-        interface_constraints: Sequence[maas.InterfaceConstraint | Mapping[str, Any]] = ANY,
-        storage: str = ANY,
-        interfaces: str = ANY,
-        subnets: str | Sequence[str] = ANY,
-        not_subnets: str | Sequence[str] = ANY,
-        vlans: str | Sequence[str] = ANY,
-        not_vlans: str | Sequence[str] = ANY,
-        fabrics: str | Sequence[str] = ANY,
-        not_fabrics: str | Sequence[str] = ANY,
-        min_link_speed: int = ANY,
-        devices: str | Sequence[str] = ANY,
-        pod: str = ANY,
-        not_pod: str = ANY,
-        pod_type: str = ANY,
-        not_pod_type: str = ANY,
+        hostname: str | Sequence[str] = UNSET,
+        system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = UNSET,
+        mac_address: str | Sequence[str] = UNSET,
+        zone: str | maas.Zone | Sequence[str | maas.Zone] = UNSET,
+        not_zone: str | maas.Zone | Sequence[str | maas.Zone] = UNSET,
+        pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = UNSET,
+        not_pool: str | maas.ResourcePool | Sequence[str | maas.ResourcePool] = UNSET,
+        tags: str | Sequence[str] = UNSET,
+        not_tags: str | Sequence[str] = UNSET,
+        status: NodeStatusName | Sequence[NodeStatusName] = UNSET,
+        owner: str | Sequence[str] = UNSET,
+        power_state: PowerState | Sequence[PowerState] = UNSET,
+        architecture: str | Sequence[str] = UNSET,
+        domain: str | maas.Domain | Sequence[str | maas.Domain] = UNSET,
+        agent_name: str | Sequence[str] = UNSET,
+        not_hostname: str | Sequence[str] = UNSET,
+        not_system_id: str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | maas.Controller | DeployCheck | maas.Device | Machine | MachineChange | Outcome | maas.Planned] = UNSET,
+        not_status: NodeStatusName | Sequence[NodeStatusName] = UNSET,
+        not_owner: str | Sequence[str] = UNSET,
+        not_domain: str | maas.Domain | Sequence[str | maas.Domain] = UNSET,
+        not_architecture: str | Sequence[str] = UNSET,
+        min_cpu: int = UNSET,
+        min_memory_mib: int = UNSET,
+        disk_constraints: Sequence[maas.DiskConstraint | Mapping[str, Any]] = UNSET,
+        interface_constraints: Sequence[maas.InterfaceConstraint | Mapping[str, Any]] = UNSET,
+        storage: str = UNSET,
+        interfaces: str = UNSET,
+        subnets: str | Sequence[str] = UNSET,
+        not_subnets: str | Sequence[str] = UNSET,
+        vlans: str | Sequence[str] = UNSET,
+        not_vlans: str | Sequence[str] = UNSET,
+        fabrics: str | Sequence[str] = UNSET,
+        not_fabrics: str | Sequence[str] = UNSET,
+        min_link_speed: int = UNSET,
+        devices: str | Sequence[str] = UNSET,
+        pod: str = UNSET,
+        not_pod: str = UNSET,
+        pod_type: str = UNSET,
+        not_pod_type: str = UNSET,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> builtins.list[maas.Applied]:
         """Applies a description to each machine that matches the filter. Each machine succeeds or fails independently.
 
-        Without a filter, the description is applied to every machine in the MAAS region. As a safeguard, a filter is
-        required if the description configures storage or network interfaces, or sets `remove`, `remove_tags` or
-        `only`.
+        The filter is required. To select every machine, pass `ANY` for a condition, or an empty `not_tags`.
 
         Args:
             hostname: Only machines with one of these hostnames, without the domain. Case-sensitive.
@@ -5930,8 +5936,8 @@ class AsyncMachines(_borrow.AsyncMachines):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `InvalidInputError` if the description requires a filter and the filter is empty, or the errors of
-                `Machines.list`. An error for a single machine is reported in that machine's result.
+            `InvalidInputError` if the filter is empty, or the errors of `Machines.list`. An error for a single machine
+                is reported in that machine's result.
         """
         return await self._client.invoke("Machines.apply_each", {
             "description": description,
@@ -6199,8 +6205,9 @@ class AsyncMachines(_borrow.AsyncMachines):
         """Allocates a Ready machine that satisfies the constraints. MAAS picks the lowest-cost match, and you become
         its owner.
 
-        Machines that are reserved for a machine pool (by a tag that starts with `palette-maas_`) are skipped, unless
-        you select them with `system_id`, `hostname` or `tags`.
+        Machines that are in maintenance mode (the tag `maintenance`) or reserved for a machine pool (a tag that
+        starts with `palette-maas_`) are skipped, unless you select them with `system_id`, `hostname` or `tags`. A VM
+        that MAAS composes for the request is deleted again if it misses a constraint, and a dry run composes none.
 
         The request is not retried if the response is lost. Set `agent_name` so that you can find the machine in that
         case.
@@ -6971,7 +6978,8 @@ class AsyncMachines(_borrow.AsyncMachines):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
-            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`,
+                which must be set too.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.

@@ -11,7 +11,7 @@ from .._calls import Calls, checked
 from .._list import List
 from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
-from .._native import ANY
+from .._native import ANY, UNSET
 
 __dir__ = _module_dir(__name__)
 
@@ -478,8 +478,8 @@ class Scripts(Calls):
     @checked
     def create(
         self,
-        name: str,
-        script: str,
+        name: str | None = None,
+        script: str = UNSET,
         *,
         title: str | None = None,
         description: str | None = None,
@@ -497,7 +497,8 @@ class Scripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Creates a script with the given content. Requires an administrator.
+        """Creates a script with the content `script`. If its embedded metadata has a name, omit `name`, or leave it
+        empty in Rust. Requires an administrator.
 
         Args:
             title: The display title of the script.
@@ -745,8 +746,8 @@ class AsyncScripts(Calls):
     @checked
     async def create(
         self,
-        name: str,
-        script: str,
+        name: str | None = None,
+        script: str = UNSET,
         *,
         title: str | None = None,
         description: str | None = None,
@@ -764,7 +765,8 @@ class AsyncScripts(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Script:
-        """Creates a script with the given content. Requires an administrator.
+        """Creates a script with the content `script`. If its embedded metadata has a name, omit `name`, or leave it
+        empty in Rust. Requires an administrator.
 
         Args:
             title: The display title of the script.

@@ -399,9 +399,9 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of an AWS S3 backup location.
+        """Updates the settings of an AWS S3 backup location.
 
-        To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
@@ -455,9 +455,9 @@ class BackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of a MinIO backup location.
+        """Updates the settings of a MinIO backup location.
 
-        To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 
@@ -753,9 +753,9 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of an AWS S3 backup location.
+        """Updates the settings of an AWS S3 backup location.
 
-        To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
@@ -809,9 +809,9 @@ class AsyncBackupLocations(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of a MinIO backup location.
+        """Updates the settings of a MinIO backup location.
 
-        To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 

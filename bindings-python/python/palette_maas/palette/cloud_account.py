@@ -238,9 +238,9 @@ class CloudAccountHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cloud account's settings.
+        """Updates the cloud account's settings.
 
-        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 
@@ -438,9 +438,9 @@ class AsyncCloudAccountHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cloud account's settings.
+        """Updates the cloud account's settings.
 
-        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 

@@ -221,9 +221,9 @@ class CloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
+        """Updates the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
 
-        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 
@@ -457,9 +457,9 @@ class AsyncCloudConfigHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
+        """Updates the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
 
-        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 

@@ -555,9 +555,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster's whole backup policy: its schedule and its content.
+        """Updates the cluster's backup policy: its schedule and its content.
 
-        To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             location_uid: The UID of the backup location.
@@ -929,8 +929,8 @@ class ClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
-        cluster stays running while it is scaled or repaved; use `ClusterHandle.wait_nodes` for those.
+        """Waits until the cluster is running and healthy, and each node pool has its size in ready nodes. Warns if you
+        may not read the nodes. To wait for a repave too, use `ClusterHandle.wait_nodes`.
 
         A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as
         progress, because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for
@@ -1061,10 +1061,10 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster's name, labels and annotations. To change only tags or the description, use
+        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
         `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
@@ -1132,9 +1132,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the geographic location of the cluster.
+        """Updates the geographic location of the cluster.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
@@ -1180,16 +1180,16 @@ class ClusterHandle(Handle):
     def set_os_patch_policy(
         self,
         *,
-        on_boot: bool = False,
-        reboot_if_required: bool = False,
+        on_boot: bool | None = None,
+        reboot_if_required: bool | None = None,
         schedule: str | None = None,
         once_after: datetime | str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+        """Updates the OS patch policy: patches on a schedule, at first boot, or once.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
@@ -1217,7 +1217,7 @@ class ClusterHandle(Handle):
     def set_host_cluster(
         self,
         *,
-        enabled: bool = False,
+        enabled: bool | None = None,
         endpoint_type: palette.HostEndpointType | None = None,
         ingress_host: str | None = None,
         ingress_port: int | None = None,
@@ -1227,9 +1227,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for hosting and exposing virtual clusters.
+        """Updates the settings for hosting and exposing virtual clusters.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
@@ -1397,7 +1397,8 @@ class ClusterHandle(Handle):
     def kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
 
-        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`. Palette 4.10 lacks that route, and returns
+        `ClusterHandle.client_kubeconfig` or, for a cluster without one, `ClusterHandle.admin_kubeconfig`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1602,16 +1603,16 @@ class ClusterHandle(Handle):
         namespace: str | palette.NamespaceLimits,
         *,
         name: str,
-        is_regex: bool = False,
+        is_regex: bool | None = None,
         cpu_cores: float | None = None,
         memory_mib: float | None = None,
         gpu_limit: int | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the resource quota of one namespace. An omitted limit is removed.
+        """Updates the resource quota of one namespace.
 
-        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
@@ -2004,8 +2005,8 @@ class ClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-        versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old
-        version.
+        versions. Another version of an attached profile upgrades it. Profiles, variables and overrides that you omit
+        are kept.
 
         Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 
@@ -2017,7 +2018,8 @@ class ClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while the cluster is being provisioned.
+            `StateConflictError` while the cluster is being provisioned, and, before any change, if an override or the
+                value of a sensitive variable cannot be kept.
         """
         self._client.invoke("ClusterHandle.update_profiles", {
             "uid": self.uid,
@@ -2228,9 +2230,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces one set of role bindings on the cluster.
+        """Updates one set of role bindings on the cluster.
 
-        To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
@@ -2324,9 +2326,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces all of the cluster's compliance scan schedules.
+        """Updates the cluster's compliance scan schedules. An empty schedule turns its scan off.
 
-        To keep a value, read it with `ClusterHandle.scan_schedule`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.
@@ -2626,9 +2628,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster's whole backup policy: its schedule and its content.
+        """Updates the cluster's backup policy: its schedule and its content.
 
-        To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             location_uid: The UID of the backup location.
@@ -3002,8 +3004,8 @@ class AsyncClusterHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> palette.ClusterOverview:
-        """Waits until the cluster is both running and healthy. This does not wait for new or replaced nodes, because a
-        cluster stays running while it is scaled or repaved; use `ClusterHandle.wait_nodes` for those.
+        """Waits until the cluster is running and healthy, and each node pool has its size in ready nodes. Warns if you
+        may not read the nodes. To wait for a repave too, use `ClusterHandle.wait_nodes`.
 
         A cluster reaches Running before it becomes healthy. Conditions that are not yet true are reported as
         progress, because Palette retries failed steps indefinitely. The wait fails if a repave is waiting for
@@ -3136,10 +3138,10 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the cluster's name, labels and annotations. To change only tags or the description, use
+        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
         `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
@@ -3207,9 +3209,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the geographic location of the cluster.
+        """Updates the geographic location of the cluster.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
@@ -3255,16 +3257,16 @@ class AsyncClusterHandle(Handle):
     async def set_os_patch_policy(
         self,
         *,
-        on_boot: bool = False,
-        reboot_if_required: bool = False,
+        on_boot: bool | None = None,
+        reboot_if_required: bool | None = None,
         schedule: str | None = None,
         once_after: datetime | str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+        """Updates the OS patch policy: patches on a schedule, at first boot, or once.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
@@ -3292,7 +3294,7 @@ class AsyncClusterHandle(Handle):
     async def set_host_cluster(
         self,
         *,
-        enabled: bool = False,
+        enabled: bool | None = None,
         endpoint_type: palette.HostEndpointType | None = None,
         ingress_host: str | None = None,
         ingress_port: int | None = None,
@@ -3302,9 +3304,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for hosting and exposing virtual clusters.
+        """Updates the settings for hosting and exposing virtual clusters.
 
-        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
@@ -3475,7 +3477,8 @@ class AsyncClusterHandle(Handle):
     async def kubeconfig(self, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Downloads the cluster's default kubeconfig. It requires a login if the cluster's packs configure one.
 
-        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`.
+        Calls `GET /v1/spectroclusters/{uid}/assets/kubeconfig`. Palette 4.10 lacks that route, and returns
+        `ClusterHandle.client_kubeconfig` or, for a cluster without one, `ClusterHandle.admin_kubeconfig`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3684,16 +3687,16 @@ class AsyncClusterHandle(Handle):
         namespace: str | palette.NamespaceLimits,
         *,
         name: str,
-        is_regex: bool = False,
+        is_regex: bool | None = None,
         cpu_cores: float | None = None,
         memory_mib: float | None = None,
         gpu_limit: int | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the resource quota of one namespace. An omitted limit is removed.
+        """Updates the resource quota of one namespace.
 
-        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
@@ -4091,8 +4094,8 @@ class AsyncClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
-        versions. Profiles that you omit are kept. To change a profile's version, set its `replaces` to the old
-        version.
+        versions. Another version of an attached profile upgrades it. Profiles, variables and overrides that you omit
+        are kept.
 
         Calls `PATCH /v1/spectroclusters/{uid}/profiles`.
 
@@ -4104,7 +4107,8 @@ class AsyncClusterHandle(Handle):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `StateConflictError` while the cluster is being provisioned.
+            `StateConflictError` while the cluster is being provisioned, and, before any change, if an override or the
+                value of a sensitive variable cannot be kept.
         """
         await self._client.invoke("ClusterHandle.update_profiles", {
             "uid": self.uid,
@@ -4326,9 +4330,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces one set of role bindings on the cluster.
+        """Updates one set of role bindings on the cluster.
 
-        To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
@@ -4422,9 +4426,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces all of the cluster's compliance scan schedules.
+        """Updates the cluster's compliance scan schedules. An empty schedule turns its scan off.
 
-        To keep a value, read it with `ClusterHandle.scan_schedule`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.

@@ -439,9 +439,9 @@ class ClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a cluster group's host clusters and virtual cluster settings.
+        """Updates a cluster group's host clusters and virtual cluster settings.
 
-        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
@@ -484,9 +484,9 @@ class ClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a group's name, labels and annotations.
+        """Updates a group's name, labels and annotations.
 
-        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clustergroups/{uid}/meta`.
 
@@ -686,9 +686,9 @@ class AsyncClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a cluster group's host clusters and virtual cluster settings.
+        """Updates a cluster group's host clusters and virtual cluster settings.
 
-        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
@@ -731,9 +731,9 @@ class AsyncClusterGroups(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a group's name, labels and annotations.
+        """Updates a group's name, labels and annotations.
 
-        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clustergroups/{uid}/meta`.
 

@@ -418,7 +418,7 @@ class ClusterSummary(Model):
 
     @other_name
     def kubernetes_version(self) -> str | None:
-        """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
+        """The version of the Kubernetes pack, such as `1.33.4`. A list may omit it for a cluster with add-ons: then get the cluster, and use its version."""
         return self._get("kubernetes_version")
 
     @other_name

@@ -513,8 +513,8 @@ class ProfileOptions(TypedDict):
     uid: str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile
     """The profile, its UID or `name@version`."""
     replaces: NotRequired[str | palette.AttachedProfile | ClusterProfile | ClusterProfileSummary | ClusterProfileTemplate | ClusterProfileVersion | ProfileName | palette.ProfileSummary | palette.TemplateProfile]
-    """The UID of the attached profile version that this one replaces. If omitted, an update attaches the profile a
-    second time.
+    """The UID of the attached profile version that this one replaces. Default: the attached version of the same
+    profile, if there is one.
     """
     packs: NotRequired[Sequence[palette.PackOptions | Mapping[str, Any]]]
     """The packs whose values override the profile's."""
@@ -632,10 +632,10 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
-        to clusters.
+        """Updates the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
+        clusters.
 
-        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clusterprofiles/{uid}`.
 
@@ -674,9 +674,9 @@ class ClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's name, labels, annotations and version.
+        """Updates the profile's name, labels, annotations and version.
 
-        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 
@@ -1050,10 +1050,10 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
-        to clusters.
+        """Updates the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
+        clusters.
 
-        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/clusterprofiles/{uid}`.
 
@@ -1092,9 +1092,9 @@ class AsyncClusterProfileHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the profile's name, labels, annotations and version.
+        """Updates the profile's name, labels, annotations and version.
 
-        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 

@@ -597,9 +597,9 @@ class ClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a template's name, labels and annotations.
+        """Updates a template's name, labels and annotations.
 
-        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 
@@ -848,9 +848,9 @@ class AsyncClusterTemplates(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a template's name, labels and annotations.
+        """Updates a template's name, labels and annotations.
 
-        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 

@@ -199,9 +199,9 @@ class DataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of the audit log's data sink.
+        """Updates the settings of the audit log's data sink.
 
-        To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 
@@ -302,9 +302,9 @@ class AsyncDataSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings of the audit log's data sink.
+        """Updates the settings of the audit log's data sink.
 
-        To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 

@@ -294,7 +294,7 @@ class EcrRegistries(Calls):
         contains_spectro_manifest: bool | None = None,
         credentials: palette.AwsCredentials | Mapping[str, Any] | None = None,
         default_region: str | None = None,
-        is_private: bool = False,
+        is_private: bool | None = None,
         is_sync_supported: bool | None = None,
         provider_type: palette.OciContent | None = None,
         scope: str | None = None,
@@ -306,9 +306,9 @@ class EcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `EcrRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/oci/{uid}/ecr`.
 
@@ -619,7 +619,7 @@ class AsyncEcrRegistries(Calls):
         contains_spectro_manifest: bool | None = None,
         credentials: palette.AwsCredentials | Mapping[str, Any] | None = None,
         default_region: str | None = None,
-        is_private: bool = False,
+        is_private: bool | None = None,
         is_sync_supported: bool | None = None,
         provider_type: palette.OciContent | None = None,
         scope: str | None = None,
@@ -631,9 +631,9 @@ class AsyncEcrRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `EcrRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/oci/{uid}/ecr`.
 

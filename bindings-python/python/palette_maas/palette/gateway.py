@@ -327,9 +327,9 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the gateway's own cloud account.
+        """Updates the gateway's own cloud account.
 
-        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
@@ -467,10 +467,10 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+        """Updates the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
         nodes, use `GatewayHandle.resize`.
 
-        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
@@ -780,9 +780,9 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the gateway's own cloud account.
+        """Updates the gateway's own cloud account.
 
-        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
@@ -920,10 +920,10 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
+        """Updates the configuration of the gateway's cluster. Use it to retry after a failure. To scale from 1 to 3
         nodes, use `GatewayHandle.resize`.
 
-        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 

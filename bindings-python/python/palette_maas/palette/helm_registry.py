@@ -390,9 +390,9 @@ class HelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/helm/{uid}`.
 
@@ -692,9 +692,9 @@ class AsyncHelmRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/helm/{uid}`.
 

@@ -256,9 +256,9 @@ class IpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces an IP pool.
+        """Updates an IP pool.
 
-        To keep a value, read it with `IpPools.list`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
@@ -413,9 +413,9 @@ class AsyncIpPools(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces an IP pool.
+        """Updates an IP pool.
 
-        To keep a value, read it with `IpPools.list`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 

@@ -277,9 +277,9 @@ class MaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a maintenance policy.
+        """Updates a maintenance policy.
 
-        To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 
@@ -418,9 +418,9 @@ class AsyncMaintenancePolicies(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a maintenance policy.
+        """Updates a maintenance policy.
 
-        To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 

@@ -484,15 +484,15 @@ class NodePoolHandle(Handle):
         size: int | None = None,
         min_size: int | None = None,
         max_size: int | None = None,
-        control_plane: bool = False,
-        workers_on_control_plane: bool = False,
+        control_plane: bool | None = None,
+        workers_on_control_plane: bool | None = None,
         labels: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
         min_memory_mib: int | None = None,
         min_disk_gib: int | None = None,
         zones: str | Sequence[str] | None = None,
         tags: str | Sequence[str] | None = None,
-        use_lxd_vm: bool = False,
+        use_lxd_vm: bool | None = None,
         network: NodePoolNetworkOptions | Mapping[str, Any] | None = None,
         update_strategy: UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
@@ -510,11 +510,8 @@ class NodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change
-        only some settings, use `ClusterHandle.update_node_pool`. Otherwise, start from the values that
-        `NodePoolHandle.get` returns.
-
-        To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
+        """Updates the node pool. The settings that you omit keep their values. A change to the machines' requirements
+        replaces the pool's nodes.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
@@ -805,15 +802,15 @@ class AsyncNodePoolHandle(Handle):
         size: int | None = None,
         min_size: int | None = None,
         max_size: int | None = None,
-        control_plane: bool = False,
-        workers_on_control_plane: bool = False,
+        control_plane: bool | None = None,
+        workers_on_control_plane: bool | None = None,
         labels: str | Sequence[str] | None = None,
         min_cpu: int | None = None,
         min_memory_mib: int | None = None,
         min_disk_gib: int | None = None,
         zones: str | Sequence[str] | None = None,
         tags: str | Sequence[str] | None = None,
-        use_lxd_vm: bool = False,
+        use_lxd_vm: bool | None = None,
         network: NodePoolNetworkOptions | Mapping[str, Any] | None = None,
         update_strategy: UpdateStrategyTypeName | None = None,
         max_surge: str | None = None,
@@ -831,11 +828,8 @@ class AsyncNodePoolHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the whole node pool. Fields that you omit are reset, which can replace the pool's nodes. To change
-        only some settings, use `ClusterHandle.update_node_pool`. Otherwise, start from the values that
-        `NodePoolHandle.get` returns.
-
-        To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
+        """Updates the node pool. The settings that you omit keep their values. A change to the machines' requirements
+        replaces the pool's nodes.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 

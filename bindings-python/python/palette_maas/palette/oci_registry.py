@@ -359,9 +359,9 @@ class BasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/oci/{uid}/basic`.
 
@@ -631,9 +631,9 @@ class AsyncBasicOciRegistries(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a registry's settings.
+        """Updates a registry's settings.
 
-        To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/registries/oci/{uid}/basic`.
 

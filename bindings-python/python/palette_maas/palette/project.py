@@ -445,9 +445,9 @@ class Projects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a project's name, labels, users and teams.
+        """Updates a project's name, labels, users and teams.
 
-        To keep a value, read it with `Projects.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/projects/{uid}`.
 
@@ -535,14 +535,14 @@ class Projects(Calls):
         self,
         uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
-        is_disabled: bool = False,
-        is_enabled: bool = False,
+        is_disabled: bool | None = None,
+        is_enabled: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for the remediation of unhealthy nodes in a project.
+        """Updates the settings for the remediation of unhealthy nodes in a project.
 
-        To keep a value, read it with `Projects.cluster_settings`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -694,9 +694,9 @@ class AsyncProjects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a project's name, labels, users and teams.
+        """Updates a project's name, labels, users and teams.
 
-        To keep a value, read it with `Projects.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/projects/{uid}`.
 
@@ -784,14 +784,14 @@ class AsyncProjects(Calls):
         self,
         uid: str | Project | ProjectDetails | palette.ProjectRoles | palette.ProjectWorkspaceRoles,
         *,
-        is_disabled: bool = False,
-        is_enabled: bool = False,
+        is_disabled: bool | None = None,
+        is_enabled: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for the remediation of unhealthy nodes in a project.
+        """Updates the settings for the remediation of unhealthy nodes in a project.
 
-        To keep a value, read it with `Projects.cluster_settings`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 

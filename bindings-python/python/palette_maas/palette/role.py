@@ -291,9 +291,9 @@ class Roles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a role.
+        """Updates a role.
 
-        To keep a value, read it with `Roles.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/roles/{uid}`.
 
@@ -453,9 +453,9 @@ class AsyncRoles(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a role.
+        """Updates a role.
 
-        To keep a value, read it with `Roles.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/roles/{uid}`.
 

@@ -242,9 +242,9 @@ class SplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a Splunk sink.
+        """Updates a Splunk sink.
 
-        To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
@@ -388,9 +388,9 @@ class AsyncSplunkSinks(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a Splunk sink.
+        """Updates a Splunk sink.
 
-        To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 

@@ -135,9 +135,9 @@ class SshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces an SSH key. Existing clusters keep the old key.
+        """Updates an SSH key. Existing clusters keep the old key.
 
-        To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 
@@ -252,9 +252,9 @@ class AsyncSshKeys(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces an SSH key. Existing clusters keep the old key.
+        """Updates an SSH key. Existing clusters keep the old key.
 
-        To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 

@@ -255,9 +255,9 @@ class TagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a tag filter.
+        """Updates a tag filter.
 
-        To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/filters/tag/{uid}`.
 
@@ -368,9 +368,9 @@ class AsyncTagFilters(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a tag filter.
+        """Updates a tag filter.
 
-        To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/filters/tag/{uid}`.
 

@@ -173,9 +173,9 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a team.
+        """Updates a team.
 
-        To keep a value, read it with `Teams.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/teams/{uid}`.
 
@@ -364,9 +364,9 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces one of the team's resource role assignments.
+        """Updates one of the team's resource role assignments.
 
-        To keep a value, read it with `Teams.resource_roles`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 
@@ -537,9 +537,9 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a team.
+        """Updates a team.
 
-        To keep a value, read it with `Teams.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/teams/{uid}`.
 
@@ -732,9 +732,9 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces one of the team's resource role assignments.
+        """Updates one of the team's resource role assignments.
 
-        To keep a value, read it with `Teams.resource_roles`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 

@@ -132,14 +132,14 @@ class TenantSettings(Handle):
     def set_remediation(
         self,
         *,
-        is_disabled: bool = False,
-        is_enabled: bool = False,
+        is_disabled: bool | None = None,
+        is_enabled: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for the remediation of unhealthy nodes across the tenant.
+        """Updates the settings for the remediation of unhealthy nodes across the tenant.
 
-        To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -220,9 +220,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the quota for each user's virtual clusters.
+        """Updates the quota for each user's virtual clusters.
 
-        To keep a value, read it with `TenantSettings.developer_credit`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
@@ -303,9 +303,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the non-FIPS features that the tenant allows.
+        """Updates the non-FIPS features that the tenant allows.
 
-        To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
@@ -351,9 +351,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the login banner.
+        """Updates the login banner.
 
-        To keep a value, read it with `TenantSettings.login_banner`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
@@ -405,9 +405,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the password policy.
+        """Updates the password policy.
 
-        To keep a value, read it with `TenantSettings.password_policy`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 
@@ -539,14 +539,14 @@ class AsyncTenantSettings(Handle):
     async def set_remediation(
         self,
         *,
-        is_disabled: bool = False,
-        is_enabled: bool = False,
+        is_disabled: bool | None = None,
+        is_enabled: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the settings for the remediation of unhealthy nodes across the tenant.
+        """Updates the settings for the remediation of unhealthy nodes across the tenant.
 
-        To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -629,9 +629,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the quota for each user's virtual clusters.
+        """Updates the quota for each user's virtual clusters.
 
-        To keep a value, read it with `TenantSettings.developer_credit`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
@@ -712,9 +712,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the non-FIPS features that the tenant allows.
+        """Updates the non-FIPS features that the tenant allows.
 
-        To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
@@ -760,9 +760,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the login banner.
+        """Updates the login banner.
 
-        To keep a value, read it with `TenantSettings.login_banner`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
@@ -814,9 +814,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces the password policy.
+        """Updates the password policy.
 
-        To keep a value, read it with `TenantSettings.password_policy`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 

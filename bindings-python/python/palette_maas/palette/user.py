@@ -277,7 +277,7 @@ class Users(Calls):
     ) -> List[UserSummary]:
         """Searches for users. The results include their roles, teams and projects.
 
-        Calls `POST /v1/users/summary`.
+        Calls `POST /v2/users/summary`, or `POST /v1/users/summary` before Palette 4.10.
 
         Args:
             name: Only users with exactly this name.
@@ -362,9 +362,9 @@ class Users(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a user's name, email address and roles.
+        """Updates a user's name, email address and roles.
 
-        To keep a value, read it with `Users.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/{uid}`.
 
@@ -655,7 +655,7 @@ class AsyncUsers(Calls):
     ) -> List[UserSummary]:
         """Searches for users. The results include their roles, teams and projects.
 
-        Calls `POST /v1/users/summary`.
+        Calls `POST /v2/users/summary`, or `POST /v1/users/summary` before Palette 4.10.
 
         Args:
             name: Only users with exactly this name.
@@ -745,9 +745,9 @@ class AsyncUsers(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a user's name, email address and roles.
+        """Updates a user's name, email address and roles.
 
-        To keep a value, read it with `Users.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/users/{uid}`.
 

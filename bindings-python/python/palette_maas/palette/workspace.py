@@ -471,9 +471,9 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's whole backup policy: its schedule and its content.
+        """Updates a workspace's whole backup policy: its schedule and its content.
 
-        To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             backup: The schedule and content of the backups.
@@ -594,9 +594,9 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's clusters, namespaces and quotas.
+        """Updates a workspace's clusters, namespaces and quotas.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
@@ -633,9 +633,9 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's name, labels and annotations.
+        """Updates a workspace's name, labels and annotations.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/meta`.
 
@@ -717,9 +717,9 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a set of role bindings in a workspace.
+        """Updates a set of role bindings in a workspace.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
@@ -791,9 +791,9 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's whole backup policy: its schedule and its content.
+        """Updates a workspace's whole backup policy: its schedule and its content.
 
-        To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Args:
             backup: The schedule and content of the backups.
@@ -914,9 +914,9 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's clusters, namespaces and quotas.
+        """Updates a workspace's clusters, namespaces and quotas.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
@@ -953,9 +953,9 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a workspace's name, labels and annotations.
+        """Updates a workspace's name, labels and annotations.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/meta`.
 
@@ -1037,9 +1037,9 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces a set of role bindings in a workspace.
+        """Updates a set of role bindings in a workspace.
 
-        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+        The settings that you omit keep their values.
 
         Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 

@@ -436,7 +436,7 @@ async fn deploy_commands_need_no_options_and_print_hostnames() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn replacing_a_policy_names_the_removed_settings() {
+async fn setting_a_policy_keeps_the_omitted_settings() {
     let shell = crate::support::Shell::start().await;
     shell.write(
         "cluster.yaml",
@@ -444,17 +444,15 @@ async fn replacing_a_policy_names_the_removed_settings() {
     );
     shell.succeed("apply cluster.yaml --yes").await;
 
-    for (call, removed) in [
-        (
-            "set-os-patch-policy edge-lab --on-boot",
-            "os_patch_config.schedule",
-        ),
-        ("set-scan-policy edge-lab", "kube-bench"),
+    let before = shell.succeed("describe edge-lab").await;
+    for call in [
+        "set-os-patch-policy edge-lab --on-boot",
+        "set-scan-policy edge-lab",
     ] {
-        let (code, _, log) = run(shell.command(&format!("palette cluster {call}"))).await;
-        assert!(
-            code == 0 && log.contains("has removed") && log.contains(removed),
-            "{log}"
-        );
+        shell.succeed(&format!("palette cluster {call}")).await;
     }
+    let after = shell.succeed("describe edge-lab").await;
+    let schedules = |text: &str| text.matches("schedule:").count();
+    assert!(schedules(&before) >= 2, "{before}");
+    assert_eq!(schedules(&after), schedules(&before), "{after}");
 }

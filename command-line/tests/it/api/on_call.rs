@@ -81,7 +81,7 @@ async fn reboot_and_shutdown_are_graceful_or_refuse() {
         shell.testbed.history().clear();
         let error = shell.fail(&format!("{command} {hard}")).await;
         assert!(
-            error.contains("gracefully") && error.contains("power-"),
+            error.contains("gracefully") && error.contains("--stop-mode"),
             "{error}"
         );
 

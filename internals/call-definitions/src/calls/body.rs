@@ -137,7 +137,12 @@ pub(super) fn request_fn_body(
             .into
             .as_ref()
             .map(|method| quote! { let #name: #owned = #name.#method(); });
-        quote! { #into given.put(#text, &#name); }
+        let put = quote! { #into given.put(#text, &#name); };
+        if argument.marks.is_omissible {
+            quote! { if !#name.is_empty() { #put } }
+        } else {
+            put
+        }
     });
 
     let (client, keys) = if is_client {

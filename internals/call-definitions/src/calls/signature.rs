@@ -15,7 +15,7 @@ pub(super) struct Argument {
     pub(super) into: Option<TokenStream>,
     /// The expression that converts the argument to its owned type.
     pub(super) own: TokenStream,
-    marks: fields::FieldAttributes,
+    pub(super) marks: fields::FieldAttributes,
 }
 
 impl Argument {

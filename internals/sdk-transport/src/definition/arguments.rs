@@ -300,10 +300,12 @@ pub fn take_options<T: super::Options>(args: &mut CallArgs) -> Result<T, Error> 
 }
 
 fn take_fields(args: &mut CallArgs, record: &Record, set: SetOptionFn<'_>) -> Result<(), Error> {
-    let fields = record
-        .fields
-        .iter()
-        .map(|field| (field.name, matches!(field.kind, super::Type::Optional(_))));
+    let fields = record.fields.iter().map(|field| {
+        (
+            field.name,
+            matches!(field.kind, super::Type::Optional(_) | super::Type::Boolean),
+        )
+    });
     for (name, is_optional) in fields.chain([("extra", false)]) {
         // Null leaves an optional field at its default.
         if let Some(value) = args

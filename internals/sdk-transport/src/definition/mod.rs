@@ -9,6 +9,7 @@ mod arguments;
 mod block;
 mod decode;
 mod field_names;
+mod given_fields;
 mod interrupted;
 #[doc(hidden)]
 pub mod method_hints;
@@ -60,6 +61,7 @@ pub use slot::{Elements, Fields, FromValue, Integer, Optional, Pairs, Readable, 
 
 #[doc(hidden)]
 pub use crate::{answered, readable, taken, taken_options};
+pub use given_fields::GivenFields;
 #[doc(hidden)]
 pub use serde::{Deserialize, Deserializer, Serialize, Serializer, ser::SerializeMap};
 #[doc(hidden)]

@@ -90,6 +90,17 @@ pub(super) fn describe_value(value: &Value) -> Cow<'_, str> {
 }
 
 impl Definition {
+    /// Whether an argument is optional, but keeps its position because required text follows it.
+    pub fn is_leading_optional(&self, name: &str) -> bool {
+        let mut rest = self
+            .arguments
+            .iter()
+            .skip_while(|argument| argument.name != name);
+        rest.next()
+            .is_some_and(|argument| matches!(argument.kind, Type::Optional(_)))
+            && rest.any(|later| matches!(later.kind, Type::Text))
+    }
+
     /// Builds the request for these arguments.
     ///
     /// Returns `None` if a filter is an empty list. Such a filter matches nothing, so no request is needed.

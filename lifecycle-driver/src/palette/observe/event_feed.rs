@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use futures_util::StreamExt;
 use palette_client::{ClusterHandle, Event, EventFilter};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
 use crate::palette::optional_routes::{is_route_unavailable, not_reported};
 use crate::palette::store::cluster::is_palette_not_found_error;
@@ -44,7 +44,7 @@ impl EventFeed {
             match event {
                 Ok(event) if self.seen.contains(&event.metadata.uid) => break,
                 Ok(event) => fresh.push(event),
-                Err(error) if error.kind() == ErrorKind::Decode => {}
+                Err(error) if error.is_unreadable_item() => {}
                 // The cluster is deleted, or has no events yet.
                 Err(error) if is_palette_not_found_error(&error) => break,
                 Err(error) => return Err(error),

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::compare::{ContentDiff, Part};
 use super::stored::{ProfileContent, RECORD_ANNOTATION, StoredProfile};
-use crate::plan::digest::keyed_digest;
+use crate::plan::digest::keyed_json_digest;
 
 /// A digest of each part of a document. Credentials are omitted first, so that a digest cannot confirm a guess.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,7 +94,7 @@ impl DocumentRecord {
         let profile = format!("{}@{}", document.name, document.version);
         let digests = parts
             .iter()
-            .map(|(part, value)| (key_of(part), keyed_digest(&profile, &value.to_string())));
+            .map(|(part, value)| (key_of(part), keyed_json_digest(&profile, value)));
         Self {
             digests: digests.collect(),
             profile,

@@ -106,7 +106,7 @@ impl<'a> Guard<'a> {
                 let consequence = "the machine was not changed";
                 Err(plan_changed_error(&approved.name, &excess, consequence))
             }
-            _ => Ok(self.maas.machine(&machine.system_id)),
+            _ => Ok(self.maas.trusting_state().machine(&machine.system_id)),
         }
     }
 
@@ -121,7 +121,7 @@ impl<'a> Guard<'a> {
             let message = format!("cannot power on {}: {reason}", now.hostname);
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
-        let handle = self.maas.machine(&machine.system_id);
+        let handle = self.maas.trusting_state().machine(&machine.system_id);
         let is_off = handle.query_power_state().await? == PowerState::Off;
         if is_off {
             handle.power_on(&PowerOnOptions::new()).await?;

@@ -73,7 +73,7 @@ impl ErasureWait {
     async fn poll(&self, maas: &maas_client::Client) -> Result<ControlFlow<(), Wait>, Error> {
         let SetMember { document, driver } = &self.member;
         let filter = MachineFilter::new().status([NodeStatus::Releasing, NodeStatus::DiskErasing]);
-        let mut machines = maas.machines().list(&filter).await?.into_items();
+        let mut machines = maas.machines().list(&filter).await?.complete()?;
         machines.retain(|machine| is_released_by(machine, &self.owners));
         machines.retain(|machine| {
             let machine = machine_from_maas(machine);

@@ -2,6 +2,7 @@
 
 mod addon_profiles;
 mod apply;
+mod client_updates;
 mod cloud_accounts;
 mod concurrent_changes;
 mod delete;
@@ -25,6 +26,7 @@ mod omitted_settings;
 mod optional_fields;
 mod pack_overrides;
 mod pack_patches;
+mod permissions;
 mod placement;
 mod pool_overrides;
 mod pool_sizes;

@@ -49,9 +49,9 @@ enum Environment {
 
 #[derive(Clone)]
 enum Controller {
-    Palette(Driver),
+    Palette(Box<Driver>),
     ClusterApi(Box<ClusterApiDriver>),
-    Machines(PoolDriver),
+    Machines(Box<PoolDriver>),
 }
 
 const IMAGE: &str = "custom/u-2204-0-k-1335-0";
@@ -131,10 +131,12 @@ impl Environment {
             Self::FakeManagementCluster(management) => {
                 Controller::ClusterApi(Box::new(management.driver.clone()))
             }
-            Self::Region(testbed, BackEnd::Palette) => Controller::Palette(palette_driver(testbed)),
-            Self::Region(testbed, _) => {
-                Controller::Machines(PoolDriver::new(maas_client(testbed)).watch(watch_options()))
+            Self::Region(testbed, BackEnd::Palette) => {
+                Controller::Palette(Box::new(palette_driver(testbed)))
             }
+            Self::Region(testbed, _) => Controller::Machines(Box::new(
+                PoolDriver::new(maas_client(testbed)).watch(watch_options()),
+            )),
         }
     }
 

@@ -81,7 +81,7 @@ async fn cluster_stands_for_its_cloud_configuration() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn second_version_of_an_attached_profile_hints_at_replaces() {
+async fn second_version_of_an_attached_profile_replaces_the_first() {
     let (testbed, palette) = start_testbed().await;
     create_running_cluster(&testbed, &palette).await;
     let update = async |profile| {
@@ -98,12 +98,8 @@ async fn second_version_of_an_attached_profile_hints_at_replaces() {
         .map(drop)
     };
 
-    let error = update(json!("maas-infra@1.1.0")).await.unwrap_err();
-    assert!(
-        error.hint().unwrap().contains(r#""replaces": "NAME@OLD""#),
-        "{error}"
-    );
-    update(json!({"uid": "maas-infra@1.1.0", "replaces": "maas-infra@1.0.0"}))
-        .await
-        .unwrap();
+    update(json!("maas-infra@1.1.0")).await.unwrap();
+    let profiles = palette.cluster("c1").profiles().await.unwrap();
+    let versions: Vec<_> = profiles.iter().map(|it| &*it.profile_version).collect();
+    assert_eq!(versions, ["1.1.0"]);
 }

@@ -37,5 +37,5 @@ async fn every_replacing_call_explains_a_missing_value() {
             }
         }
     }
-    assert!(count > 20, "{count}");
+    assert!(count > 8, "{count}");
 }

@@ -62,7 +62,11 @@ async fn backup_restore_scan_and_log_download_succeed() {
         .kube_bench_report(&reports.kube_bench[0].metadata.uid)
         .await;
     assert!(!report.unwrap().status.nodes.is_empty());
-    cluster.set_scan_policy(&ScanPolicy::new()).await.unwrap();
+    let none = ScanPolicy::new()
+        .kube_bench("")
+        .kube_hunter("")
+        .sonobuoy("");
+    cluster.set_scan_policy(&none).await.unwrap();
     assert_eq!(cluster.scan_schedule().await.unwrap(), None);
     cluster
         .set_scan_policy(&ScanPolicy::new().sonobuoy("0 4 * * *"))

@@ -35,10 +35,10 @@ async fn tenant_settings_are_persisted() {
     assert!(policy.is_regex);
     assert_eq!(
         (policy.expiry_days, policy.min_length),
-        (90, 0),
-        "it is replaced"
+        (90, 6),
+        "the omitted length is kept"
     );
-    let numbers = PasswordPolicyOptions::new().min_length(12);
+    let numbers = PasswordPolicyOptions::new().min_length(12).regex("");
     settings.set_password_policy(&numbers).await.unwrap();
     assert!(!settings.password_policy().await.unwrap().is_regex);
 

@@ -1,7 +1,5 @@
 //! Workspaces and cluster groups.
 
-use std::collections::BTreeMap;
-
 use palette_client::{
     BackupPolicy, BindingType, Client, ClusterGroupHostOptions, ClusterGroupOptions,
     ClusterGroupProfilesOptions, ErrorKind, HostEndpointType, ImportOptions,
@@ -110,9 +108,9 @@ async fn multi_cluster_workspace_can_be_created_updated_and_deleted() {
     let updated = workspaces.find("store").await.unwrap();
     assert_eq!(
         (updated.spec.clusters.len(), updated.spec.namespaces.len()),
-        (1, 0)
+        (1, 1)
     );
-    assert_eq!(updated.metadata.labels, BTreeMap::new());
+    assert_eq!(updated.metadata.labels["team"], "web");
 
     workspaces.delete(&uid).await.unwrap();
     let gone = workspaces.get(&uid).await.unwrap_err();

@@ -15,8 +15,6 @@ use testbed::palette::Palette;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Hardening {
-    /// Fields to treat as required, in addition to those in the specification.
-    required: Vec<Required>,
     /// Tenant-scoped paths, whose requests must not have a `ProjectUid` header.
     pub(crate) tenant: Vec<Prefix>,
     /// Paths that are requested without credentials.
@@ -25,15 +23,6 @@ pub(crate) struct Hardening {
     pub(crate) unsent: Vec<Fields>,
     /// Response fields that no model has.
     pub(crate) unnamed: Vec<Fields>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Required {
-    definition: String,
-    field: String,
-    #[allow(dead_code)]
-    reason: String,
 }
 
 #[derive(Deserialize)]
@@ -84,18 +73,6 @@ pub(crate) fn spec() -> &'static Spec {
         ))
         .unwrap();
         let mut hardened = published.clone();
-        for rule in &hardening.required {
-            let definition = hardened["definitions"].get_mut(&rule.definition).unwrap();
-            assert!(
-                definition["properties"].get(&rule.field).is_some(),
-                "{} has no field {}",
-                rule.definition,
-                rule.field
-            );
-            let object = definition.as_object_mut().unwrap();
-            let required = object.entry("required").or_insert_with(|| json!([]));
-            required.as_array_mut().unwrap().push(json!(rule.field));
-        }
         for definition in hardened["definitions"]
             .as_object_mut()
             .unwrap()

@@ -126,6 +126,8 @@ pub struct Rules {
     pub limits_os_patching: bool,
     /// Reject an upgrade that leaves a pool with `skipK8sUpgrade` four minor versions behind.
     pub limits_worker_skew: bool,
+    /// Lack the three routes that Palette 4.10 has removed: for a kubeconfig, a user search and a token refresh.
+    pub lacks_older_routes: bool,
     /// Give every node the name of its Cluster API object, so that a node without a machine has a name too.
     pub names_pending_nodes: bool,
     /// Replace a pool's nodes if its labels, taints or annotations change. Set it before you create a cluster.
@@ -238,6 +240,7 @@ impl Rules {
             limits_cluster_names: true,
             limits_os_patching: true,
             limits_worker_skew: true,
+            lacks_older_routes: true,
             null_lists: true,
             rejects_empty_pools: true,
             repaves_for_overrides: true,
@@ -318,6 +321,7 @@ impl Default for Rules {
             rejects_empty_pools: false,
             limits_os_patching: false,
             limits_worker_skew: false,
+            lacks_older_routes: false,
             names_pending_nodes: false,
             repaves_for_node_labels: false,
             stores_fixed_bounds: false,

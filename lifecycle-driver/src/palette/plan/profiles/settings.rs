@@ -8,7 +8,7 @@ use serde_json::json;
 use super::compare::ProfileComparison;
 use crate::palette::store::packs::published_packs;
 use crate::palette::store::profiles::{ProfileEntry, ResolvedProfile};
-use crate::plan::digest::keyed_digest;
+use crate::plan::digest::keyed_json_digest;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{CONTENT, KNOWN_AFTER_APPLY, MANIFESTS, NOT_SET, PlannedSettings};
 
@@ -78,7 +78,7 @@ pub(crate) fn profile_settings(
         let digest = resolved
             .manifests
             .as_ref()
-            .map(|texts| keyed_digest(resolved.uid(), &json!(texts).to_string()));
+            .map(|texts| keyed_json_digest(resolved.uid(), &texts));
         settings.set(
             format!("{path}{MANIFESTS}"),
             digest.as_deref().unwrap_or(KNOWN_AFTER_APPLY),
@@ -109,5 +109,5 @@ fn content_digest(resolved: &ResolvedProfile) -> String {
     let variables = resolved.definitions.iter().flatten();
     let variables = variables.map(|variable| json!([variable.name, variable.default]));
     let content = json!([packs.collect::<Vec<_>>(), variables.collect::<Vec<_>>()]);
-    keyed_digest(resolved.uid(), &content.to_string())
+    keyed_json_digest(resolved.uid(), &content)
 }

@@ -136,12 +136,12 @@ pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
     }
 }
 
-/// Handles `GET /v1/auth/refresh/{token}`.
+/// Handles `POST /v1/auth/refresh` and `GET /v1/auth/refresh/{token}`.
 pub(crate) fn refresh(state: &mut State, call: &Call) -> HandlerResult {
-    let user = state
-        .find_valid_session(call.path_param("token"))?
-        .user
-        .clone();
+    let token = call.body["token"]
+        .as_str()
+        .unwrap_or_else(|| call.path_param("token"));
+    let user = state.find_valid_session(token)?.user.clone();
     Ok(state.begin_session(user))
 }
 

@@ -57,6 +57,12 @@ pub(crate) fn handle_request(
     (reply.into_response(audit_uid), has_changed)
 }
 
+const REMOVED_IN_4_10: [&str; 3] = [
+    "v1AuthRefresh",
+    "v1SpectroClustersUidKubeConfig",
+    "v1UsersSummaryGet",
+];
+
 fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, ApiError> {
     let method = parts.method.as_str();
     let path = parts.uri.path();
@@ -71,6 +77,14 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
         return Err(route::not_simulated_error(method, template));
     }
     let (operation, values) = match found {
+        RouteMatch::Found(operation, _)
+            if state.rules.lacks_older_routes && REMOVED_IN_4_10.contains(&&*operation.id) =>
+        {
+            return Err(ApiError::router_error(
+                404,
+                format!("path {path} was not found"),
+            ));
+        }
         RouteMatch::Found(operation, values) => (operation, values),
         RouteMatch::OtherMethods(methods) => {
             let message = format!(

@@ -129,7 +129,10 @@ static ROUTES: &[RouteEntry] = &[
     (&["v1UsersInfoGet"], Read(tenant::who_am_i)),
     (&["V1HealthPing", "V1HealthReady"], Read(tenant::get_health)),
     (&["v1Authenticate"], Change(session::log_in)),
-    (&["v1AuthRefresh"], Change(session::refresh)),
+    (
+        &["v1AuthRefresh", "v1AuthTokenRefresh"],
+        Change(session::refresh),
+    ),
     (&["v1AuthOrg"], Read(session::get_organization)),
     (&["V1AuthOrgs"], Read(session::list_organizations)),
     (&["v1ApiKeysCreate"], Change(session::create_api_key)),

@@ -11,6 +11,13 @@ pub(crate) static KINDS: &[Kind] = &[
     Kind {
         is_tenant_scoped: true,
         check: |_, call, object| {
+            // Spectro Cloud's Terraform provider clears these by omitting them.
+            if call.operation.method == "PUT" && call.operation.template == "/v1/projects/{uid}" {
+                let sent = &call.body["metadata"];
+                object.metadata.retain(|name, _| {
+                    !["labels", "annotations"].contains(&&**name) || !sent[name].is_null()
+                });
+            }
             // Requests set `logoUid`, but responses have `logoUrl`.
             object.spec["logoUrl"] = call.body["spec"]["logoUid"].clone();
             Ok(())
@@ -106,6 +113,7 @@ pub(crate) static KINDS: &[Kind] = &[
         )
     },
     Kind {
+        is_tenant_scoped: true,
         secrets: &["/auth/password", "/auth/token", "/credentials/secretKey"],
         check: |_, _, registry| {
             registry.spec["registryType"] = registry.subtype.into();
@@ -344,7 +352,7 @@ pub(crate) static KINDS: &[Kind] = &[
         status: |_, user| json!({"isActive": user.is_builtin, "activationLink": ""}),
         ..Kind::new(
             "user",
-            &["/v1/users", "/v1/users/summary"],
+            &["/v1/users", "/v1/users/summary", "/v2/users/summary"],
             &["/v1/users/{uid}"],
         )
     },

@@ -59,6 +59,7 @@ impl Violation {
 
 const INVALID_TYPE_CODE: u16 = 601;
 const MISSING_REQUIRED_CODE: u16 = 602;
+const TOO_SHORT_CODE: u16 = 604;
 const INVALID_ENUM_CODE: u16 = 606;
 const ABOVE_MAXIMUM_CODE: u16 = 608;
 const BELOW_MINIMUM_CODE: u16 = 609;
@@ -148,6 +149,11 @@ impl Validator<'_> {
                 }
             }
             Value::Number(number) => self.validate_range(place, schema, number.as_f64()),
+            Value::String(text)
+                if schema["minLength"].as_u64() > Some(text.chars().count() as u64) =>
+            {
+                self.add_violation(place, TOO_SHORT_CODE, "is too short");
+            }
             Value::String(text)
                 if schema["format"] == "date-time" && text.parse::<jiff::Timestamp>().is_err() =>
             {

@@ -12,6 +12,7 @@ const OMITTED_KEYWORDS: &[&str] = &[
     "collectionFormat",
     "description",
     "example",
+    "readOnly",
     "x-go-name",
     "x-kubernetes-list-map-keys",
     "x-kubernetes-list-type",
@@ -25,24 +26,62 @@ fn object_entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
     object.as_object().into_iter().flatten()
 }
 
-/// Merges the two parts of the vendor's document, including the fields that later Palette versions added.
+/// The operations that Palette 4.10 has removed, and that the simulator offers as an older Palette does.
+const REMOVED: [(&str, &str); 3] = [
+    ("/v1/auth/refresh/{token}", "get"),
+    ("/v1/spectroclusters/{uid}/assets/kubeconfig", "get"),
+    ("/v1/users/summary", "post"),
+];
+
+/// Returns the vendor's document for Palette 4.10, with the removed operations and their types.
 fn vendor_document(folder: &Path) -> Value {
-    let [mut document, more] = ["palette-maas-subset.json", "palette-maas-subset-more.json"]
-        .map(|name| read(&folder.join("palette").join(name)))
-        .map(|text| text.parse::<Value>().unwrap());
-    for section in ["paths", "definitions"] {
-        for (name, value) in object_entries(&more[section]) {
-            document[section][name] = value.clone();
+    let [mut document, older, more] = [
+        "palette-4.10.json",
+        "palette-maas-subset.json",
+        "palette-maas-subset-more.json",
+    ]
+    .map(|name| read(&folder.join("palette").join(name)))
+    .map(|text| text.parse::<Value>().unwrap());
+
+    for part in [&older, &more] {
+        for (path, method) in REMOVED
+            .into_iter()
+            .filter(|(path, _)| part["paths"][path].is_object())
+        {
+            let item = &mut document["paths"][path];
+            item[method] = part["paths"][path][method].clone();
+            item["parameters"] = part["paths"][path]["parameters"].clone();
+        }
+        for (name, schema) in object_entries(&part["definitions"]) {
+            if document["definitions"][name].is_null() {
+                document["definitions"][name] = schema.clone();
+            }
         }
     }
-    for (definition, fields) in object_entries(&more["x-newer-properties"]) {
-        for (name, schema) in object_entries(fields) {
-            document["definitions"][definition]["properties"][name] = schema.clone();
-        }
+
+    // The vendor requires a field that these types do not have.
+    for name in [
+        "v1SpectroMaasClusterEntity",
+        "v1SpectroVirtualClusterEntity",
+    ] {
+        let spec = &mut document["definitions"][name]["properties"]["spec"];
+        assert!(spec["properties"]["cloudType"].is_null());
+        spec["required"]
+            .as_array_mut()
+            .unwrap()
+            .retain(|field| field != "cloudType");
     }
+
     // The vendor declares an object, but a JSON Patch can set any value.
     document["definitions"]["v1HttpPatch"]["properties"]["value"] = json!({});
     document
+}
+
+/// Returns the vendor's entries that the simulator describes.
+fn restrict_to(ours: &Value, vendor: &Value) -> Value {
+    object_entries(ours)
+        .map(|(name, _)| (name, vendor[name].clone()))
+        .collect()
 }
 
 fn normalize_schema(schema: &Value) -> Value {
@@ -51,6 +90,12 @@ fn normalize_schema(schema: &Value) -> Value {
         schema.retain(|keyword, _| !OMITTED_KEYWORDS.contains(&keyword.as_str()));
         // `true` is the default.
         schema.retain(|keyword, value| keyword != "x-omitempty" || *value == false);
+        if schema.get("type") == Some(&json!("file")) && !schema.contains_key("in") {
+            schema.extend([
+                ("type".into(), json!("string")),
+                ("format".into(), json!("binary")),
+            ]);
+        }
         // A reference overrides the type beside it.
         if schema.contains_key("$ref") {
             schema.remove("type");
@@ -106,7 +151,7 @@ fn operations_match_the_palette_specification() {
     let folder = vendor_folder();
     let ours = normalize_operations(&Palette::specification());
     let vendor = normalize_operations(&vendor_document(&folder));
-    assert_conforms("operations", &ours, &vendor);
+    assert_conforms("operations", &ours, &restrict_to(&ours, &vendor));
 }
 
 #[test]
@@ -115,5 +160,5 @@ fn types_match_the_palette_specification() {
     let folder = vendor_folder();
     let ours = normalize_types(&Palette::specification());
     let vendor = normalize_types(&vendor_document(&folder));
-    assert_conforms("types", &ours, &vendor);
+    assert_conforms("types", &ours, &restrict_to(&ours, &vendor));
 }

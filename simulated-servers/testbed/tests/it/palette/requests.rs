@@ -352,7 +352,7 @@ async fn every_published_operation_is_served() {
             assert!(!matches!(status, 404 | 405), "{method} {path}: {status}");
         }
     }
-    assert_eq!(count, 491);
+    assert_eq!(count, 493);
     let (status, _, _) = console
         .send_expecting_error(Method::GET, "/v1/projects/a/b/c", None)
         .await;

@@ -16,6 +16,7 @@ const VALIDATED_KEYWORDS: &[&str] = &[
     "format",
     "items",
     "maximum",
+    "minLength",
     "minimum",
     "properties",
     "required",
@@ -51,6 +52,11 @@ fn strict_schema(schema: &Value) -> Value {
                 };
                 fields
                     .map(|(name, field)| match strict_schema(field) {
+                        // Palette's server takes `null` for a missing value, even if the specification gives it no type.
+                        hard if is_required(name) && field["type"] != "array" => (
+                            name.clone(),
+                            json!({"allOf": [{"not": {"type": "null"}}, hard]}),
+                        ),
                         hard if is_required(name) => (name.clone(), hard),
                         hard => (name.clone(), json!({"anyOf": [{"type": "null"}, hard]})),
                     })

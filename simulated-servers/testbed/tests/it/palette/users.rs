@@ -367,5 +367,5 @@ fn operations_used_by_other_clients_are_simulated() {
         assert!(known.is_some_and(|it| it.is_simulated), "{line}");
         count += 1;
     }
-    assert_eq!(count, 359);
+    assert_eq!(count, 361);
 }
