@@ -1,9 +1,9 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs doctests doc-links manual site live prove explore mutants bench packages image licences clean
+.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long test-matrix lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs doctests doc-links manual site live prove explore mutants bench packages image licences clean
 
-share_test_build = demo lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility doctests doc-links
+share_test_build = demo lint lint-benchmarks rust-quick rust-long test-matrix python python-hosts node node-hosts compatibility doctests doc-links
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
 $(share_test_build): export RUSTC_WORKSPACE_WRAPPER = clippy-driver
@@ -51,12 +51,14 @@ lint-benchmarks: ## Build the benchmarks with Clippy. `make test` omits them.
 
 cargo_test = cargo --config tools/build/optimised.toml test --locked --quiet --no-fail-fast --workspace
 long = $(shell grep '^[a-z_:]' tests/long-tests.txt)
+# The long tests that repeat every edit of a document: in other documents, with interruptions, and with a revert.
+matrix = _apply_matches_preview_ _takes_down_only_the_machines_ document_edits::revert_
 
 # These tests are reported as ignored, and then run if what they need is there.
 optional = $(if $(VENDOR_SPECS),conformance::) \
 	$(if $(REQUIRE_KUBECTL)$(shell command -v kubectl),kubectl_can_drain_a_node_of_the_fake_cluster)
 
-rust: rust-quick rust-long ## Run all Rust tests, and check that the generated files are up to date.
+rust: rust-quick rust-long test-matrix ## Run all Rust tests, and check that the generated files are up to date.
 
 # Some tests wait for child processes or real time, so run two per core.
 rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
@@ -65,9 +67,12 @@ rust-quick: lint
 	$(if $(strip $(optional)),$(cargo_test) --test it -- --ignored $(optional))
 	$(if $(shell command -v helm),$(cargo_test) --test helm -- --ignored)
 
-rust-long: export TEST_TIME_LIMIT ?= 2400
+rust-long test-matrix: export TEST_TIME_LIMIT ?= 2400
 rust-long: lint
-	{ tools/build/targets.sh && tools/build/features.sh; } & $(cargo_test) --tests -- $(long); tests=$$?; wait $$! && exit $$tests
+	tools/build/targets.sh & $(cargo_test) --tests -- $(long) $(matrix:%=--skip %); tests=$$?; wait $$! && exit $$tests
+
+test-matrix: lint ## Run every document edit in every variant, and build every Cargo feature, which `make test-long` leaves out.
+	tools/build/features.sh & $(cargo_test) --test it -- $(matrix); tests=$$?; wait $$! && exit $$tests
 
 python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh

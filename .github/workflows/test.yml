@@ -25,6 +25,11 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, they exceed the time limit on two cores.
+        command: [.ci/run, make test-matrix DENY_WARNINGS=1]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -34,7 +39,7 @@ jobs:
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
         with:
           save-if: ${{ github.ref == 'refs/heads/main' }}
-      - run: .ci/run
+      - run: ${{ matrix.command }}
 
   minimum-rust:
     runs-on: ubuntu-24.04
