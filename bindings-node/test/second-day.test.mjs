@@ -28,6 +28,16 @@ test('replace needs approval, and keeps the machine out', async (t) => {
   assert.ok(!(await workers()).includes(nodes[0]));
 });
 
+test('an interrupted replacement can be canceled', async (t) => {
+  const { driver } = await start(t);
+  await assert.rejects(driver.replace('edge-lab', { pool: 'workers', approveRepave: true, timeoutMs: 60_000 }), { code: 'TIMEOUT' });
+  const waiting = (await driver.status('edge-lab')).remaining.filter((item) => item.kind === 'delete_node');
+  assert.ok(waiting.length > 0);
+
+  const result = await driver.replace('edge-lab', { cancel: true });
+  assert.deepEqual(result.canceled, waiting.map((item) => item.name));
+});
+
 test('scale passes the gate, and observe gives the input of the engine', async (t) => {
   const { driver, workers } = await start(t);
   await assert.rejects(driver.scale('edge-lab', 1, { maxLost: 0 }), { code: 'TOO_MANY_LOST' });

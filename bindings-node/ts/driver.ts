@@ -75,7 +75,10 @@ export interface ReplaceSelection {
 }
 
 /** Options for {@link Driver.replace}. */
-export type ReplaceOptions = ReplaceSelection & Pick<ApplyOptions, 'approveRepave' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
+export interface ReplaceOptions extends ReplaceSelection, Pick<ApplyOptions, 'approveRepave' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'> {
+  /** Cancels the cluster's unfinished replacements instead. Their remaining nodes stay. */
+  cancel?: boolean;
+}
 
 const SELECTION = ['nodes', 'pool', 'keepOut'];
 
@@ -544,9 +547,9 @@ export class Driver {
    */
   replace(cluster: string | ClusterInput | ListedCluster, what: ReplaceOptions, options?: OperationOptions): Operation<ReplacedNodes> {
     return new Operation(this.#native, 'replace', 'ReplacedNodes', () => {
-      const [selection, { approveRepave = false, ...limits }] = splitSelection(what, options);
-      const given = [targetOf(cluster), { ...selection, approve_repave: approveRepave }];
-      return { given, options: limits, known: [...APPLY_LIMITS, ...SELECTION, 'approveRepave'] };
+      const [selection, { approveRepave = false, cancel = false, ...limits }] = splitSelection(what, options);
+      const given = [targetOf(cluster), { ...selection, approve_repave: approveRepave, cancel }];
+      return { given, options: limits, known: [...APPLY_LIMITS, ...SELECTION, 'approveRepave', 'cancel'] };
     });
   }
 

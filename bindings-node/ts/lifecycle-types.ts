@@ -3036,6 +3036,8 @@ export interface ReleasedPools {
 
 /** One part of an accepted change that the servers do not show as finished. */
 export interface RemainingWork {
+  /** The `replace` command that finishes the work. Absent for other work. No other command waits for such an item. */
+  command?: string | null;
   /** The pool of the node or machine, or the profile of the pack. */
   group: string;
   /** The `uid` of the node, or the system ID of the machine. Empty for a pack. */
@@ -3154,6 +3156,8 @@ export type Repave = 'approved' | 'pending' | 'reverted';
 
 /** The result of replacing nodes of a cluster. */
 export interface ReplacedNodes {
+  /** The nodes that stay because of `cancel`. Absent if the run was no cancellation. */
+  canceled?: string[] | null;
   /** The duration in seconds, on the driver's clock. */
   duration_s: number;
   /** The hostnames of the machines that this run has marked Broken. */
@@ -3750,7 +3754,7 @@ export interface WindowSchedule {
 }
 
 /** The kind of a `RemainingWork` item. */
-export type WorkKind = 'replace_node' | 'release_machine' | 'run_hook' | 'install_pack';
+export type WorkKind = 'replace_node' | 'release_machine' | 'run_hook' | 'install_pack' | 'delete_node' | 'add_successor' | 'keep_machine_out';
 
 /** The state of a `RemainingWork` item. Work that is finished has no item. */
 export type WorkState = 'open' | 'unknown';

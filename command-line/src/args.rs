@@ -222,7 +222,8 @@ pub(crate) enum Command {
     #[command(after_help = "\
         Examples:\n  \
         palette-maas replace edge-lab node03 --keep-out 'failed DIMM'\n  \
-        palette-maas replace edge-lab --pool workers --dry-run")]
+        palette-maas replace edge-lab --pool workers --dry-run\n  \
+        palette-maas replace edge-lab --cancel")]
     Replace(ReplaceArguments),
     /// Stop provisioning a Palette cluster, and delete it
     ///

@@ -25,7 +25,10 @@ from_str_and_display! {
     Purpose { Apply = "apply", Delete = "delete", Service = "service" }
     Risk { DataLoss = "data_loss", NoDrain = "no_drain", Replacement = "replacement" }
     Unfinished { Creation = "creation", Change = "change", Recovery = "recovery" }
-    WorkKind { ReplaceNode = "replace_node", ReleaseMachine = "release_machine", RunHook = "run_hook", InstallPack = "install_pack" }
+    WorkKind {
+        ReplaceNode = "replace_node", ReleaseMachine = "release_machine", RunHook = "run_hook", InstallPack = "install_pack",
+        DeleteNode = "delete_node", AddSuccessor = "add_successor", KeepMachineOut = "keep_machine_out"
+    }
     WorkState { Open = "open", Unknown = "unknown" }
 }
 

@@ -657,6 +657,7 @@ class _Driver(Patchable):
         nodes: Sequence[str] = (),
         pool: str | None = None,
         keep_out: str | None = None,
+        cancel: bool = False,
         approve_repave: bool = False,
         plan: Agreed = ANY,
         max_lost: int | str = ANY,
@@ -672,12 +673,13 @@ class _Driver(Patchable):
             pool: The node pool whose nodes are all replaced, instead of `nodes`.
             keep_out: The reason for marking each machine Broken in MAAS, so that it is not allocated again. Needs a MAAS
                 admin API key, a spare machine for each node, and a node pool that names a resource pool.
+            cancel: Cancel the cluster's unfinished replacements instead. Their remaining nodes stay.
             approve_repave: Approve the replacement. Without this or `plan`, the call raises `RefusedError`.
             plan: The result of `preview_replace`, which approves the nodes that it lists.
             max_lost: Maximum number or percentage of in-use machines to release.
             timeout: Maximum duration, in seconds or as a `timedelta`. Default: the driver's timeout.
         """
-        options = _replace(nodes, pool, keep_out) | {"approve_repave": approve_repave}
+        options = _replace(nodes, pool, keep_out) | {"cancel": cancel, "approve_repave": approve_repave}
         return self._begin("replace", [_target(cluster), options], ReplacedNodes, _limits(timeout, plan, max_lost))
 
     @checked

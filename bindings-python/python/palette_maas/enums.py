@@ -585,6 +585,7 @@ class ErrorCode(StrEnum):
     W_FREE_FOR_A_MOMENT: Final = "W_FREE_FOR_A_MOMENT"
     W_IP_HEADROOM: Final = "W_IP_HEADROOM"
     W_IP_PEAK: Final = "W_IP_PEAK"
+    W_LAST_WORKING_NODE: Final = "W_LAST_WORKING_NODE"
     W_LEFT_ALONE: Final = "W_LEFT_ALONE"
     W_LEFT_OUT: Final = "W_LEFT_OUT"
     W_LOCAL_VOLUMES: Final = "W_LOCAL_VOLUMES"
@@ -598,6 +599,7 @@ class ErrorCode(StrEnum):
     W_NODE_UNUSABLE: Final = "W_NODE_UNUSABLE"
     W_NOTHING_SELECTED: Final = "W_NOTHING_SELECTED"
     W_NOT_DRAINED: Final = "W_NOT_DRAINED"
+    W_NOT_KEPT_OUT: Final = "W_NOT_KEPT_OUT"
     W_NOT_MANAGED: Final = "W_NOT_MANAGED"
     W_NOT_REPORTED: Final = "W_NOT_REPORTED"
     W_NOT_VERIFIED: Final = "W_NOT_VERIFIED"
@@ -621,6 +623,7 @@ class ErrorCode(StrEnum):
     W_TESTS_FAILED: Final = "W_TESTS_FAILED"
     W_TOLERANCE_ZERO: Final = "W_TOLERANCE_ZERO"
     W_UNCLEAR_MACHINE: Final = "W_UNCLEAR_MACHINE"
+    W_UNFINISHED_REPLACEMENT: Final = "W_UNFINISHED_REPLACEMENT"
     W_UNFINISHED_UPGRADE: Final = "W_UNFINISHED_UPGRADE"
     W_UNPUBLISHED_CHANGES: Final = "W_UNPUBLISHED_CHANGES"
     W_UPDATE_BLOCKED: Final = "W_UPDATE_BLOCKED"
@@ -1348,6 +1351,9 @@ class WorkKind(StrEnum):
     RELEASE_MACHINE: Final = "release_machine"
     RUN_HOOK: Final = "run_hook"
     INSTALL_PACK: Final = "install_pack"
+    DELETE_NODE: Final = "delete_node"
+    ADD_SUCCESSOR: Final = "add_successor"
+    KEEP_MACHINE_OUT: Final = "keep_machine_out"
 
 
 class WorkState(StrEnum):

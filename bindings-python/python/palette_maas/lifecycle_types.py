@@ -3424,6 +3424,8 @@ class ReleasedPools(Data):
 class RemainingWork(Data):
     """One part of an accepted change that the servers do not show as finished."""
 
+    command: str | None = None
+    """The `replace` command that finishes the work. Absent for other work. No other command waits for such an item."""
     group: str
     """The pool of the node or machine, or the profile of the pack."""
     id: str
@@ -3531,6 +3533,8 @@ class RepairedMachines(Data):
 class ReplacedNodes(Data):
     """The result of replacing nodes of a cluster."""
 
+    canceled: list[str] | None = None
+    """The nodes that stay because of `cancel`. Absent if the run was no cancellation."""
     duration_s: int
     """The duration in seconds, on the driver's clock."""
     kept_out: list[str]
@@ -4413,7 +4417,7 @@ Verdict = Literal['did', 'waiting', 'blocked', 'refused']
 """Outcome of a rule for a cluster, pool or node."""
 Version = str
 """A Kubernetes version."""
-WorkKind = Literal['replace_node', 'release_machine', 'run_hook', 'install_pack']
+WorkKind = Literal['replace_node', 'release_machine', 'run_hook', 'install_pack', 'delete_node', 'add_successor', 'keep_machine_out']
 """The kind of a `RemainingWork` item."""
 WorkState = Literal['open', 'unknown']
 """The state of a `RemainingWork` item. Work that is finished has no item."""

@@ -31,6 +31,9 @@ pub(crate) struct ReplaceArguments {
     /// Mark each machine Broken with this reason, so that it is not allocated again. Needs a MAAS admin API key and a spare
     #[arg(long, value_name = "REASON")]
     keep_out: Option<String>,
+    /// Cancel the unfinished replacements of the cluster, and keep their remaining nodes
+    #[arg(long)]
+    cancel: bool,
     /// Approve the replacement, and skip the confirmation prompt
     #[arg(short, long, alias = "approve-repave", help_heading = APPROVAL_OPTIONS)]
     yes: bool,
@@ -54,7 +57,9 @@ pub(crate) async fn run(
 ) -> Result<(), ExitReason> {
     let (name, document) = &parse_name_or_document_file_argument(&arguments.name)?;
     let backend = &arguments.backend;
-    let mut options = ReplaceOptions::new().nodes(arguments.nodes);
+    let mut options = ReplaceOptions::new()
+        .nodes(arguments.nodes)
+        .cancel(arguments.cancel);
     options.pool = arguments.pool;
     options.keep_out = arguments.keep_out;
 

@@ -23,6 +23,7 @@ pub(crate) struct NodeTable {
     repairs: Vec<RepairStatus>,
     hint: Option<String>,
     packs: Vec<UnreadyPack>,
+    replacements: Vec<lifecycle_driver::Problem>,
 }
 
 /// The condition of a pool whose rolling update is suspended. Its reason is the pool's name.
@@ -81,6 +82,7 @@ impl NodeTable {
             rows,
             repairs: snapshot.repairs.clone(),
             packs: snapshot.unready_packs.clone(),
+            replacements: snapshot.replacement_warnings(),
             hint: replacement_hint(name, snapshot).filter(|_| !is_machine_pools),
         }
     }
@@ -103,12 +105,14 @@ impl NodeTable {
         let repairs = shows_repairs.then(|| render_repairs(self.repairs));
         let packs =
             (!self.packs.is_empty() && !output_args.no_headers).then(|| render_packs(&self.packs));
+        let replacements = self.replacements.iter().filter(|_| !output_args.no_headers);
         let parts: Vec<String> = headline
             .into_iter()
             .chain(table)
             .chain(repairs)
             .chain(self.hint.filter(|_| shows_repairs).map(into_one_line))
             .chain(packs)
+            .chain(replacements.map(|warning| warning.report().to_string()))
             .collect();
         Ok(parts.join("\n\n"))
     }

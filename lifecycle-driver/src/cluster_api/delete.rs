@@ -22,6 +22,7 @@ use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
 use crate::plan::operation_plan::OperationPlan;
 use crate::reconcile::{Reporter, Supervisor};
 use crate::releases::ReleaseRecord;
+use crate::replacement::after_deletion::{announce_keep_out, keep_machines_out};
 use crate::status::machine_tracking::AllocationTracker;
 use crate::{
     DeletedCluster, DeletionPreview, Leftover, Operation, Purpose, Resource, ResourceKind, Status,
@@ -88,6 +89,8 @@ async fn propose_deletion(
 
     effect.add_machines(machines, Cause::Removal);
     let mut proposal = Proposal::for_deletion(effect);
+    let keep_out = announce_keep_out(&observed.replacements().records);
+    proposal.skipped_checks.extend(keep_out);
     match check_cluster_deletable(ctx, name, cluster, observed).await {
         Err(denial) if is_denial(&denial) => {
             let question = format!("whether cluster \"{name}\" is its own management cluster");
@@ -161,6 +164,14 @@ async fn delete_cluster(
 
     delete_and_wait(&mut watch, Some(cluster), permit, report).await?;
     report.mark_resource_removed(&resource);
+    let replacements = observed.replacements().records;
+    keep_machines_out(
+        Some(&ctx.maas),
+        (cluster.uid(), Some(&replacements)),
+        permit,
+        report,
+    )
+    .await;
     report.report_step(format!("{} (namespace): kept", ctx.namespace));
 
     let deleted = build_result(&watch, Some(cluster), report).await?;
@@ -181,6 +192,7 @@ async fn finish_earlier_deletion(
     let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
 
     let record = read_record(Some(config_map)).unwrap_or_else(ReleaseRecord::lost);
+    let uid = record.deleted_cluster.clone();
     let mut watch = ClusterWatcher::start(ctx, name, &Snapshot::default(), Some(record)).await?;
     if watch.last.unreleased_machines().next().is_some() {
         report.report_step(format!(
@@ -189,6 +201,9 @@ async fn finish_earlier_deletion(
         delete_and_wait(&mut watch, None, permit, report).await?;
     }
 
+    if let Some(uid) = &uid {
+        keep_machines_out(Some(&ctx.maas), (uid, None), permit, report).await;
+    }
     let deleted = build_result(&watch, None, report).await?;
     remove_deletion_record(ctx, config_map, permit, report).await;
     Ok(deleted)

@@ -19,7 +19,7 @@ use crate::inventory::{
 use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
 use crate::releases::{RELEASING_ANNOTATION, ReleaseRecord, ReleaseTracker};
-use crate::remaining::{Facts, WorkState, derive_remaining_work};
+use crate::remaining::{Facts, RemainingWork, WorkState, derive_remaining_work};
 use crate::status::hidden_machines::find_hidden_machines;
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
@@ -531,6 +531,12 @@ impl Snapshot {
         })
     }
 
+    fn derive_remaining(&self, status: &Status) -> Vec<RemainingWork> {
+        let mut work = derive_remaining_work(status, &self.facts());
+        work.extend(self.replacements().list_work(status));
+        work
+    }
+
     /// Returns the status, without the MAAS machines.
     pub(super) fn to_status(&self, at_ms: Millis) -> Status {
         let leaving = self.cluster.as_ref().and_then(Object::deleted_at_ms);
@@ -544,7 +550,7 @@ impl Snapshot {
             nodes: self.nodes(),
             ..Status::default()
         };
-        status.remaining = derive_remaining_work(&status, &self.facts());
+        status.remaining = self.derive_remaining(&status);
         status
     }
 
@@ -692,7 +698,7 @@ pub(super) async fn read_tracked_status(
     let allocated = status.nodes.iter().filter(|node| node.system_id.is_some());
     status.unknown_machines = find_hidden_machines(&ctx.maas, allocated, &status, before).await?;
     Box::pin(releases.judge(&ctx.maas, &mut status)).await?;
-    status.remaining = derive_remaining_work(&status, &observed.facts());
+    status.remaining = observed.derive_remaining(&status);
     Ok(status)
 }
 

@@ -33,6 +33,7 @@ use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, Supervisor, reconcile};
+use crate::status::dead_nodes::DeadNodes;
 use crate::status::node_attempts::NodeAttempts;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Problem, Resource};
 
@@ -53,6 +54,7 @@ struct ApplyReconciler<'a> {
 
     /// What must settle before the remaining changes are computed again.
     awaited: Awaited,
+    dead_nodes: DeadNodes,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
     /// Whether the last comparison found nothing left to send.
@@ -106,6 +108,7 @@ impl<'a> ApplyReconciler<'a> {
             concurrent_change: None,
             staged: Some(staged),
             awaited: Awaited::Cluster,
+            dead_nodes: DeadNodes::default(),
             is_interrupted: false,
             has_sent_everything: false,
             settled_polls: 0,
@@ -170,7 +173,7 @@ impl<'a> ApplyReconciler<'a> {
 
     /// Waits for `awaited` from now on. Returns whether it has already settled.
     fn has_settled(&mut self, awaited: Awaited, observed: &Snapshot) -> bool {
-        if !awaited.is_reached(observed) {
+        if !awaited.is_reached_despite(observed, &self.dead_nodes) {
             self.settled_polls = 0;
         } else if awaited != self.awaited {
             self.settled_polls = self.settled_polls.max(1);
@@ -291,7 +294,7 @@ impl Reconciler for ApplyReconciler<'_> {
             addons.poll(self.ctx, self.source.name(), &observed).await?;
         }
 
-        let is_settled = self.awaited.is_reached(&observed);
+        let is_settled = self.awaited.is_reached_despite(&observed, &self.dead_nodes);
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
         let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
@@ -487,7 +490,11 @@ pub(super) async fn apply_document(
     let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
     let pools = staged.scaling.owners().filter(|_| !is_resumed);
 
+    let is_edit_in_place = !is_new && !changes.is_empty() && !effect.moves_machines();
+    let dead_nodes =
+        is_edit_in_place.then(|| DeadNodes::before_edit(&watch.last, ctx.limits.is_canary));
     let mut rollout = ApplyReconciler {
+        dead_nodes: dead_nodes.unwrap_or_default(),
         losses,
         approved: approval_targets(document, &effect).to_string(),
         unchanged_pools: pools.map(|owner| owner.pool.clone()).collect(),
@@ -495,6 +502,11 @@ pub(super) async fn apply_document(
     };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
     warnings.extend(finish_pool_removal(&rollout.watch, permit, report).await);
+    warnings.extend(rollout.watch.end_replacements(report).await);
+    for warning in rollout.dead_nodes.to_warnings(name, &rollout.watch.last) {
+        report.warn(warning.clone());
+        warnings.push(warning);
+    }
     warnings.extend(rollout.concurrent_change);
     warnings.extend(
         rollout

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use lifecycle_core::{ClusterSpec, ManagedBy};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind, Suggestion, deadline, message};
 use serde_json::json;
 
 use super::context::Context;
@@ -16,13 +16,23 @@ use super::observe::{Snapshot, observe_existing_cluster, pool_name};
 use super::watch::ClusterWatcher;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Effect, Permit, Protections};
+use crate::plan::approval::approval_not_saved_warning;
 use crate::reconcile::{Awaited, Reporter, Supervisor};
-use crate::replacement::back_end::{ClusterFacts, ClusterNodes, Environment, Health, PoolFacts};
-use crate::replacement::record::{Record, annotation_name};
+use crate::replacement::back_end::{
+    ClusterFacts, ClusterNodes, Environment, Health, PoolFacts, Rollout,
+};
+use crate::replacement::progress::{FINISHED_RECORD_STAYS, Replacements};
+use crate::replacement::record::{Record, annotation_name, read_annotations};
 use crate::replacement::{preview_replacement, replace_nodes};
 use crate::{
     ClusterPreview, ObservedNode, Operation, Problem, ReplaceOptions, ReplacedNodes, Status,
 };
+
+/// Where a MachineDeployment has its pool's repave interval, in the API versions v1beta2 and v1beta1.
+const MIN_READY_SECONDS: [&str; 2] = [
+    "/spec/template/spec/minReadySeconds",
+    "/spec/minReadySeconds",
+];
 
 pub(super) async fn preview_replace(
     ctx: &Context,
@@ -68,20 +78,24 @@ async fn connect<'a>(
     ))
 }
 
-/// Cluster API cannot reach the member on a dead node, so it reports that member's health as `Unknown`.
+/// Since version 1.10, `EtcdMemberHealthy` says only that a member is listed and has no alarm. It stays `True` for a
+/// crashed member and on a dead node, which the conditions of the pod and of the node show.
 fn judge_member(machine: &Object) -> Health {
-    let status = |kind| machine.condition(kind).map(|condition| condition.status);
     let has_joined = !machine.str_at("/status/nodeRef/name").is_empty() && !machine.is_deleting();
-    let node = machine
-        .condition("NodeReady")
-        .filter(|condition| condition.reason != "ConnectionDown");
+    let node = machine.condition("NodeReady").filter(|condition| {
+        !["ConnectionDown", "InspectionFailed", "InternalError"].contains(&condition.reason)
+    });
     let is_node_down = node.is_some_and(|condition| condition.status != "True");
+    let member = machine.condition("EtcdMemberHealthy").map(|it| it.status);
+    let pod = machine.condition("EtcdPodHealthy");
 
-    match status("EtcdMemberHealthy") {
+    match (member, pod.map(|pod| (pod.status, pod.reason))) {
         _ if !has_joined => Health::Unknown,
-        Some("True") if !is_node_down => Health::Healthy,
-        Some("False") => Health::Dead,
-        Some("Unknown") if is_node_down => Health::Dead,
+        (Some("False"), _) => Health::Dead,
+        (_, Some(("False", "Provisioning"))) if !is_node_down => Health::Unknown,
+        (_, Some(("False", _))) => Health::Dead,
+        (Some("True"), Some(("True", _)) | None) if !is_node_down => Health::Healthy,
+        (_, Some(("Unknown", _))) | (Some("Unknown"), None) if is_node_down => Health::Dead,
         _ => Health::Unknown,
     }
 }
@@ -96,9 +110,15 @@ fn list_pools(observed: &Snapshot) -> BTreeMap<String, PoolFacts> {
                 is_control_plane: is_control_plane(owner),
                 min_size: 0,
                 max_size: 0,
+                repave_interval_s: 0,
             });
         pool.min_size += owner.desired_replicas();
         pool.max_size = pool.min_size;
+        let interval_s = MIN_READY_SECONDS
+            .iter()
+            .find_map(|path| owner.0.pointer(path)?.as_u64());
+        let interval_s = u32::try_from(interval_s.unwrap_or(0)).unwrap_or(u32::MAX);
+        pool.repave_interval_s = pool.repave_interval_s.max(interval_s);
     }
     pools
 }
@@ -128,7 +148,37 @@ fn list_held_nodes(observed: &Snapshot) -> BTreeMap<String, String> {
     held.collect()
 }
 
+impl Snapshot {
+    pub(super) fn replacements(&self) -> Replacements {
+        let Some(cluster) = &self.cluster else {
+            return Replacements::default();
+        };
+        let annotations = cluster.0["metadata"]["annotations"].as_object();
+        let annotations = annotations.into_iter().flatten();
+        let texts = annotations.filter_map(|(name, text)| Some((&**name, text.as_str()?)));
+        Replacements {
+            cluster: cluster.name().to_owned(),
+            records: read_annotations(texts),
+            pools: list_pools(self),
+        }
+    }
+}
+
 impl ClusterWatcher<'_> {
+    /// Removes the records of finished replacements. Reports and returns the warnings about the others.
+    pub(super) async fn end_replacements(&self, report: &Reporter) -> Vec<Problem> {
+        for key in self.observed.replacements().list_finished(&self.last) {
+            if let Err(error) = deadline::clean_up(self.store_record(key, None)).await {
+                report.warn(approval_not_saved_warning(FINISHED_RECORD_STAYS, &error));
+            }
+        }
+        let warnings = self.last.replacement_warnings();
+        for warning in &warnings {
+            report.warn(warning.clone());
+        }
+        warnings
+    }
+
     fn living_cluster(&self) -> Result<&Object, Error> {
         let cluster = self.observed.cluster.as_ref();
         cluster
@@ -141,7 +191,7 @@ impl ClusterWatcher<'_> {
 impl ClusterNodes for ClusterWatcher<'_> {
     async fn observe(
         &mut self,
-        key: &str,
+        _: &ReplaceOptions,
         report: Option<&Reporter>,
     ) -> Result<ClusterFacts, Error> {
         if let Some(report) = report {
@@ -158,12 +208,16 @@ impl ClusterNodes for ClusterWatcher<'_> {
             status: self.last.clone(),
             pools: list_pools(observed),
             members: members.collect(),
-            record: cluster
-                .annotation(&annotation_name(key))
-                .and_then(Record::parse),
+            etcd_unverified: None,
+            records: observed.replacements().records,
             blocker: find_blocker(observed, cluster),
             held_nodes: list_held_nodes(observed),
-            is_rolling_out: !observed.outdated_nodes().is_empty(),
+            rollout: if observed.outdated_nodes().is_empty() {
+                Rollout::None
+            } else {
+                Rollout::Certain
+            },
+            upgraded_ms: 0,
         })
     }
 
@@ -184,8 +238,8 @@ impl ClusterNodes for ClusterWatcher<'_> {
         read_protections(self.ctx, effect, &self.observed).await
     }
 
-    async fn store_record(&self, key: &str, record: Option<Record>) -> Result<(), Error> {
-        let annotation = json!({annotation_name(key): record.map(|record| record.to_string())});
+    async fn store_record(&self, key: &str, record: Option<&Record>) -> Result<(), Error> {
+        let annotation = json!({annotation_name(key): record.map(Record::to_json)});
         self.ctx
             .set_annotations("kubernetes.annotate", &CLUSTER, self.name, annotation)
             .await
@@ -222,19 +276,33 @@ mod tests {
             .unwrap();
         assert_eq!(judge_member(member), Health::Healthy);
 
-        for (etcd, node, reason, expected) in [
-            ("False", "True", "NodeReady", Health::Dead),
-            ("Unknown", "Unknown", "NodeReadyUnknown", Health::Dead),
-            ("Unknown", "Unknown", "ConnectionDown", Health::Unknown),
-            ("Unknown", "True", "NodeReady", Health::Unknown),
-            ("True", "False", "NodeNotReady", Health::Unknown),
+        // From Cluster API's source, `workload_cluster_conditions.go`. No recording has a faulty member yet.
+        let (ready, silent) = (("True", "NodeReady"), ("Unknown", "NodeReadyUnknown"));
+        let (running, unseen) = (("True", "Running"), ("Unknown", "InspectionFailed"));
+        for (etcd, pod, node, expected) in [
+            ("True", running, ready, Health::Healthy),
+            ("False", running, ready, Health::Dead),
+            ("True", ("False", "Failed"), ready, Health::Dead),
+            ("True", unseen, silent, Health::Dead),
+            ("Unknown", unseen, silent, Health::Dead),
+            ("True", ("False", "Provisioning"), ready, Health::Unknown),
+            ("True", unseen, ready, Health::Unknown),
+            (
+                "Unknown",
+                unseen,
+                ("Unknown", "ConnectionDown"),
+                Health::Unknown,
+            ),
+            ("Unknown", running, ready, Health::Unknown),
+            ("True", running, ("False", "NodeNotReady"), Health::Unknown),
         ] {
             let mut member = member.clone();
             member.0["status"]["conditions"] = json!([
                 {"type": "EtcdMemberHealthy", "status": etcd},
-                {"type": "NodeReady", "status": node, "reason": reason},
+                {"type": "EtcdPodHealthy", "status": pod.0, "reason": pod.1},
+                {"type": "NodeReady", "status": node.0, "reason": node.1},
             ]);
-            assert_eq!(judge_member(&member), expected, "{etcd} {node} {reason}");
+            assert_eq!(judge_member(&member), expected, "{etcd} {pod:?} {node:?}");
         }
     }
 }

@@ -11,6 +11,8 @@ use super::object::{Object, ObjectKey, is_control_plane, is_node_pool_object, is
 use super::observe::{Snapshot, has_on_delete_strategy, machine_version, pool_name};
 use super::rollout_stages::{MAX_WORKER_SKEW, Stage, StagedChanges};
 use crate::plan::approval::ReplacementTargets;
+use crate::status::count;
+use crate::status::dead_nodes::DeadNodes;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Awaited {
@@ -21,6 +23,20 @@ pub(super) enum Awaited {
 }
 
 impl Awaited {
+    /// Like [`Self::is_reached`], but the cluster also counts as rolled out if only these nodes are not ready.
+    pub(super) fn is_reached_despite(&self, observed: &Snapshot, dead: &DeadNodes) -> bool {
+        let lacks_only_dead_nodes = || {
+            let nodes = observed.nodes();
+            let mut objects = observed.node_pool_objects().chain(&observed.cluster);
+            nodes.iter().any(|node| dead.includes(node))
+                && nodes.iter().all(|node| node.ready || dead.includes(node))
+                && count(nodes.iter()) == observed.desired_replicas()
+                && !observed.is_replacing_machines()
+                && objects.all(Object::status_reflects_latest_spec)
+        };
+        self.is_reached(observed) || (*self == Self::Cluster && lacks_only_dead_nodes())
+    }
+
     pub(super) fn is_reached(&self, observed: &Snapshot) -> bool {
         match self {
             Self::Cluster => observed.is_rollout_complete(),

@@ -5,6 +5,7 @@ use sdk_transport::Error;
 use super::proposal::Proposal;
 use crate::inventory::usage::Usage;
 use crate::plan::safety_limits::OperationLimits;
+use crate::remaining::text::unfinished_replacement_warnings;
 use crate::remaining::{WorkKind, of_kind};
 use crate::warning_codes::MAAS_UNCHECKED;
 use crate::{ClusterPreview, Problem};
@@ -55,6 +56,8 @@ impl Assessment<ClusterPreview> {
         preview.agreement = preview.feasible.then(|| proposal.effect.to_saved_plan());
         proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
+        let unfinished = unfinished_replacement_warnings(&preview.remaining);
+        preview.warnings.extend(unfinished);
         preview.warnings.extend(verdict.limit_warning);
         preview.warnings.extend(proposal.unchecked_warning());
         preview.warnings.extend(

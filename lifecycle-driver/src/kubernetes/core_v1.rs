@@ -227,6 +227,7 @@ pub(crate) struct Pod {
 #[serde(default)]
 pub(crate) struct PodStatus {
     pub(crate) phase: String,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 fn null_as_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Taint>, D::Error> {

@@ -17,7 +17,7 @@ use super::steps::{describe_actions, timed_steps};
 use super::text::{append_lines, append_reports};
 use crate::remaining::text::{describe_releases_and_packs, names_by_group};
 use crate::remaining::{RemainingWork, WorkKind};
-use crate::warning_codes::NODE_NOT_READY;
+use crate::status::dead_nodes::sick_node_warning;
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
@@ -118,17 +118,14 @@ impl ClusterPreview {
         }
     }
 
-    /// Names the nodes whose recovery `apply` would wait for.
+    /// Names the sick nodes, unless the plan replaces them or an earlier change explains them.
     pub(crate) fn warn_about_sick_nodes(&mut self, nodes: &[ObservedNode]) {
-        if self.unfinished != Some(Unfinished::Recovery) {
-            return;
-        }
-        for node in nodes.iter().filter(|node| node.is_sick()) {
-            let state = if node.ready { "unhealthy" } else { "not ready" };
-            let message = format!("node {} of pool \"{}\" is {state}", node.name, node.pool);
-            let hint = "check its machine and its kubelet";
-            self.warnings
-                .push(Problem::warning(NODE_NOT_READY, message).hint(hint));
+        let is_edit = self.unfinished.is_none() && !self.changes.is_empty();
+        if is_edit || self.unfinished == Some(Unfinished::Recovery) {
+            let sick = nodes.iter().filter(|node| node.is_sick());
+            let staying = sick.filter(|node| !is_edit || !self.replaces.contains(&node.name));
+            let warnings = Vec::from_iter(staying.map(|node| sick_node_warning(&self.name, node)));
+            self.warnings.extend(warnings);
         }
     }
 
@@ -233,6 +230,9 @@ impl ClusterPreview {
                 }
                 Unfinished::Change => {
                     "An earlier change is still in progress; `apply` waits for it.".to_owned()
+                }
+                Unfinished::Recovery if !self.changes.is_empty() => {
+                    "The cluster is not healthy.".to_owned()
                 }
                 Unfinished::Recovery => {
                     "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()

@@ -2,6 +2,7 @@
 //!
 //! A back end states what its servers show as [`Facts`], and [`derive_remaining_work`] returns the items that are not
 //! met. Every status carries that list, so plans, waits and results cannot disagree, and neither can two processes.
+//! The back end adds the items of an interrupted `replace`, which follow from its record.
 
 #[cfg(test)]
 mod tests;
@@ -31,6 +32,9 @@ pub struct RemainingWork {
     /// When the installation of a pack began, in milliseconds since the epoch on the driver's clock. Absent for other work.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since_ms: Option<Millis>,
+    /// The `replace` command that finishes the work. Absent for other work. No other command waits for such an item.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
 }
 
 /// The kind of a [`RemainingWork`] item.
@@ -45,6 +49,12 @@ pub enum WorkKind {
     RunHook,
     /// A Palette pack is to be installed.
     InstallPack,
+    /// An interrupted `replace` has yet to delete a node.
+    DeleteNode,
+    /// A node of an interrupted `replace` is leaving or gone, and its successor is not ready.
+    AddSuccessor,
+    /// An interrupted `replace` has yet to mark a machine Broken. The machine may be in a temporary resource pool.
+    KeepMachineOut,
 }
 
 /// The state of a [`RemainingWork`] item. Work that is finished has no item.
@@ -92,6 +102,7 @@ pub(crate) fn derive_remaining_work(status: &Status, facts: &Facts) -> Vec<Remai
         id: machine.system_id.clone(),
         group: machine.pool.clone(),
         since_ms: None,
+        command: None,
     });
 
     let nodes = status.nodes.iter();
@@ -107,6 +118,7 @@ pub(crate) fn derive_remaining_work(status: &Status, facts: &Facts) -> Vec<Remai
         id: String::new(),
         group: profile.clone(),
         since_ms: facts.since_ms,
+        command: None,
     });
 
     let nodes_and_machines = replacements.chain(releases).chain(hooks);
@@ -133,7 +145,18 @@ impl RemainingWork {
             id: node.uid.clone(),
             group: node.pool.clone(),
             since_ms: None,
+            command: None,
         }
+    }
+
+    /// Whether the item is part of an update, which runs wait for, rather than of a `replace`.
+    pub(crate) const fn is_of_update(&self) -> bool {
+        self.command.is_none()
+    }
+
+    /// Whether the item is part of an update, and concerns a node or a machine.
+    pub(crate) fn changes_nodes(&self) -> bool {
+        self.is_of_update() && self.kind != WorkKind::InstallPack
     }
 
     pub(crate) fn is_open(&self) -> bool {

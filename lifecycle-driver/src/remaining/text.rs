@@ -7,7 +7,8 @@ use sdk_transport::Error;
 use super::{RemainingWork, WorkKind, of_kind};
 use crate::Problem;
 use crate::plan::text::format_names;
-use crate::warning_codes::UNFINISHED_UPGRADE;
+use crate::replacement::temporary_pool::temporary_pool;
+use crate::warning_codes::{UNFINISHED_REPLACEMENT, UNFINISHED_UPGRADE};
 
 /// Returns the names of the items of one kind by their pool or profile: first the open ones, then the unknown ones.
 pub(crate) fn names_by_group(
@@ -42,6 +43,37 @@ pub(crate) fn unfinished_upgrade_warnings(work: &[RemainingWork]) -> Vec<Problem
     warnings.collect()
 }
 
+/// Returns a warning for each interrupted `replace` that only its user can finish.
+pub(crate) fn unfinished_replacement_warnings(work: &[RemainingWork]) -> Vec<Problem> {
+    let mut requests: BTreeMap<&str, Vec<RemainingWork>> = BTreeMap::new();
+    for item in work.iter().filter(|it| it.kind != WorkKind::AddSuccessor) {
+        if let Some(command) = &item.command {
+            requests.entry(command).or_default().push(item.clone());
+        }
+    }
+
+    let warnings = requests.into_iter().map(|(command, work)| {
+        let nodes = of_kind(&work, WorkKind::DeleteNode).map(|item| item.name.clone());
+        let machines = of_kind(&work, WorkKind::KeepMachineOut).map(|item| {
+            format!(
+                "{} (may be in resource pool \"{}\")",
+                item.name,
+                temporary_pool(&item.id)
+            )
+        });
+        Problem::warning(
+            UNFINISHED_REPLACEMENT,
+            "an interrupted `replace` is unfinished",
+        )
+        .with_evidence("not replaced", format_names(&Vec::from_iter(nodes)))
+        .with_evidence("not marked Broken", format_names(&Vec::from_iter(machines)))
+        .hint(format!(
+            "to finish it, run `{command}`; to end it, pass only the cluster and `--cancel`"
+        ))
+    });
+    warnings.collect()
+}
+
 /// Names the remaining work in the error of a timeout.
 pub(crate) fn name_remaining_work(mut error: Error, work: &[RemainingWork]) -> Error {
     let mut names: BTreeMap<&str, Vec<String>> = BTreeMap::new();
@@ -52,6 +84,9 @@ pub(crate) fn name_remaining_work(mut error: Error, work: &[RemainingWork]) -> E
             WorkKind::ReleaseMachine => "still to release",
             WorkKind::RunHook => "still to join",
             WorkKind::InstallPack => "still to install",
+            WorkKind::DeleteNode => "left to `replace`",
+            WorkKind::AddSuccessor => "without a successor",
+            WorkKind::KeepMachineOut => "still to keep out",
         };
         names.entry(label).or_default().push(item.name.clone());
     }

@@ -1,17 +1,21 @@
 //! Builds the plan of a replacement, and the proposal for the gate. Only reads.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use lifecycle_core::spec::fingerprint;
-use lifecycle_core::{Plan, StepTime};
+use lifecycle_core::{Plan, StepTime, duration_text};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::ReplaceOptions;
 use super::back_end::{ClusterFacts, ClusterNodes, Environment, Health};
+use super::cancel::preview_cancellation;
 use super::control_plane::check_removal;
-use super::keep_out::check_prerequisites;
-use super::order::{awaits_successors, is_settled, order_nodes, select_nodes};
-use super::record::request_key;
+use super::keep_out::{Exclusion, check_prerequisites, not_kept_out_warning};
+use super::order::{awaits_successors, order_recorded};
+use super::owner_rights::check_owners;
+use super::record::{Record, request_key};
+use super::selection::Selection;
+use super::successors::check_successors;
 use crate::gate::{Assessment, Cause, Effect, PoolChange, Proposal, Repave, Target};
 use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_protected;
@@ -21,7 +25,7 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::text::format_names;
 use crate::preflight::constraints::unsent_constraint_errors;
 use crate::status::count;
-use crate::warning_codes::NODE_NOT_READY;
+use crate::warning_codes::{LAST_WORKING_NODE, NODE_NOT_READY, NOT_VERIFIED};
 use crate::{ClusterPreview, ObservedNode, Problem, Purpose};
 
 pub(crate) async fn preview_replacement(
@@ -30,21 +34,19 @@ pub(crate) async fn preview_replacement(
     options: &ReplaceOptions,
 ) -> Result<ClusterPreview, Error> {
     options.validate()?;
-    let facts = back_end.observe(&request_key(options), None).await?;
-    let selected = select_nodes(&env.cluster, options, &facts)?;
-    let request = Request {
-        env,
-        options,
-        facts: &facts,
-        selected: &selected,
-    };
-    Ok(request.assess(back_end, Moment::Start).await?.preview)
+    let facts = back_end.observe(options, None).await?;
+    if options.cancel {
+        return preview_cancellation(env, &facts).await;
+    }
+    let selection = Selection::read(env, options, &facts).await?;
+    let request = Request::at_start(env, options, &facts, &selection);
+    Ok(request.assess(back_end).await?.preview)
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Moment {
+#[derive(Clone, Copy)]
+pub(super) enum Moment<'a> {
     /// A resumed run may still have to wait for a successor.
-    Start,
+    Start(&'a Selection),
     /// The next node is about to be deleted.
     BeforeNode,
 }
@@ -54,22 +56,48 @@ pub(super) struct Request<'a> {
     pub(super) env: &'a Environment,
     pub(super) options: &'a ReplaceOptions,
     pub(super) facts: &'a ClusterFacts,
-    /// The UIDs of the nodes to replace.
-    pub(super) selected: &'a BTreeSet<String>,
+    pub(super) record: &'a Record,
+    pub(super) moment: Moment<'a>,
 }
 
-impl Request<'_> {
+impl<'a> Request<'a> {
+    pub(super) const fn at_start(
+        env: &'a Environment,
+        options: &'a ReplaceOptions,
+        facts: &'a ClusterFacts,
+        selection: &'a Selection,
+    ) -> Self {
+        Self {
+            env,
+            options,
+            facts,
+            record: &selection.record,
+            moment: Moment::Start(selection),
+        }
+    }
+
+    const fn is_resumed(&self) -> bool {
+        matches!(self.moment, Moment::Start(selection) if selection.is_resumed)
+    }
+
+    /// Returns the machines that earlier runs have parked. This run takes them over before its first node goes.
+    fn parked(&self) -> &[Exclusion] {
+        match self.moment {
+            Moment::Start(selection) => &selection.exclusions,
+            Moment::BeforeNode => &[],
+        }
+    }
+
     pub(super) async fn assess(
         &self,
         back_end: &dyn ClusterNodes,
-        moment: Moment,
     ) -> Result<Assessment<ClusterPreview>, Error> {
         let facts = self.facts;
-        let nodes = order_nodes(self.selected, facts);
+        let nodes = order_recorded(self.record, facts);
         let mut proposal = Proposal::new(self.to_effect(&nodes));
         proposal.in_use = facts.status.count_machines_in_use();
         proposal.repave = Some(Repave {
-            is_approved_earlier: facts.record.is_some(),
+            is_approved_earlier: matches!(self.moment, Moment::Start(it) if it.is_approved),
             ..Repave::default()
         });
 
@@ -79,21 +107,24 @@ impl Request<'_> {
             proposal
                 .blockers
                 .extend(guests.check_effect(&proposal.effect, false));
-            self.check_machines(back_end, &nodes, &mut proposal).await?;
 
             // The later nodes are judged when their turn comes. A resumed run first waits for the node that is under way.
-            let judged = match moment {
+            let judged = match self.moment {
                 Moment::BeforeNode => &nodes[..1],
-                Moment::Start if facts.record.is_some() => &[],
-                Moment::Start => &nodes[..],
+                Moment::Start(_) if self.is_resumed() => &[],
+                Moment::Start(_) => &nodes[..],
             };
+            self.check_machines(back_end, (&nodes, judged), &mut proposal)
+                .await?;
             proposal.blockers.extend(self.check_cluster(judged));
             proposal.blockers.extend(self.check_control_plane(judged));
+            proposal.skipped_checks.extend(self.list_warnings(&nodes));
         }
 
         let mut preview = ClusterPreview::empty(&self.env.cluster);
         preview.project.clone_from(&self.env.project);
         preview.plan = self.to_plan(&nodes);
+        preview.warnings.clone_from(&proposal.skipped_checks);
         preview
             .warnings
             .extend(self.unselected_dead_members_warning(&nodes));
@@ -130,7 +161,7 @@ impl Request<'_> {
     async fn check_machines(
         &self,
         back_end: &dyn ClusterNodes,
-        nodes: &[&ObservedNode],
+        (nodes, judged): (&[&ObservedNode], &[&ObservedNode]),
         proposal: &mut Proposal,
     ) -> Result<(), Error> {
         let keeps_out = self.options.keep_out.is_some();
@@ -164,8 +195,77 @@ impl Request<'_> {
         if keeps_out {
             let problems = check_prerequisites(nodes, spec, &machines, is_administrator);
             proposal.blockers.extend(problems);
+
+            let ids: Vec<String> = judged
+                .iter()
+                .filter_map(|it| it.system_id.clone())
+                .collect();
+            if is_administrator && !ids.is_empty() {
+                let problems = access.read(|maas| check_owners(maas, &ids)).await?;
+                let (errors, warnings): (Vec<_>, Vec<_>) =
+                    problems.into_iter().flatten().partition(Problem::is_error);
+                proposal.blockers.extend(errors);
+                proposal.skipped_checks.extend(warnings);
+            }
+        } else {
+            let is_judged = |node: &&ObservedNode| {
+                let is_hidden = self.facts.status.unknown_machines.contains(&node.name);
+                self.facts.is_working(node) && !is_hidden && !self.is_parked(node)
+            };
+            let working: Vec<_> = judged.iter().copied().filter(is_judged).collect();
+            proposal
+                .blockers
+                .extend(check_successors(&working, spec, &machines));
         }
         Ok(())
+    }
+
+    fn is_parked(&self, node: &ObservedNode) -> bool {
+        let mut parked = self.parked().iter();
+        parked.any(|machine| node.runs_on(&machine.system_id, &machine.hostname))
+    }
+
+    fn list_warnings(&self, nodes: &[&ObservedNode]) -> Vec<Problem> {
+        let facts = self.facts;
+        let mut warnings = Vec::new();
+        for (pool, nodes) in group_by_pool(nodes) {
+            // The selected dead nodes have their successors before a working node goes.
+            let is_in_service = |node: &&ObservedNode| {
+                !node.is_deleting() && (facts.is_working(node) || self.record.selects(node))
+            };
+            let last = nodes.iter().find(|node| facts.is_working(node));
+            let last = last.filter(|node| !facts.is_control_plane(node));
+            if let Some(node) = last
+                && !self.is_resumed()
+                && facts.status.pool(pool).filter(is_in_service).count() == 1
+            {
+                let message = format!(
+                    "{} is the last working node of pool \"{pool}\", which has none until the successor is ready",
+                    node.name
+                );
+                let hint = "to keep the pool's workloads running, scale it up first";
+                warnings.push(Problem::warning(LAST_WORKING_NODE, message).hint(hint));
+            }
+        }
+
+        let records = facts.records.values().filter_map(|it| it.as_record());
+        let wished: Vec<_> = records.flat_map(Record::machines_to_keep_out).collect();
+        for node in nodes.iter().filter(|_| self.options.keep_out.is_none()) {
+            if self.is_parked(node) || wished.iter().any(|(it, _)| it.uid == node.uid) {
+                let cause = "this request takes its node over from an unfinished one";
+                warnings.push(not_kept_out_warning(&node.name, cause));
+            }
+        }
+
+        let has_member = nodes.iter().any(|node| facts.is_control_plane(node));
+        if let Some(cause) = facts.etcd_unverified.as_ref().filter(|_| has_member) {
+            let message =
+                "etcd was not verified, so each member is judged by the readiness of its node";
+            let hint = "check that every etcd pod in the namespace kube-system is ready";
+            let warning = Problem::warning(NOT_VERIFIED, message).hint(hint);
+            warnings.push(warning.with_evidence("cause", cause));
+        }
+        warnings
     }
 
     fn check_cluster(&self, nodes: &[&ObservedNode]) -> Vec<Problem> {
@@ -187,14 +287,15 @@ impl Request<'_> {
         }
 
         // A dead node may be what blocks the other change.
-        let working = nodes
-            .iter()
-            .filter(|node| !node.is_deleting() && !facts.is_dead(node));
-        let busy = working.clone().find_map(|node| {
+        let mut working = nodes.iter().filter(|node| facts.is_working(node));
+        let busy = working.find_map(|node| {
             let size = facts.pools.get(&node.pool).map_or(0, |pool| pool.min_size);
-            let is_complete =
-                is_settled(&facts.status, (&node.pool, size), self.selected, |_| true);
-            let reason = match (facts.is_rolling_out, is_complete) {
+            let is_in_place = |it: &ObservedNode| {
+                it.has_joined() || (self.record.selects(it) && !it.is_deleting())
+            };
+            let pool = || facts.status.pool(&node.pool);
+            let is_complete = count(pool()) >= size && pool().all(is_in_place);
+            let reason = match (facts.is_rolling_out(self.record), is_complete) {
                 (true, _) => "an update is replacing the cluster's nodes".to_owned(),
                 (_, false) => format!("pool \"{}\" is adding or removing a node", node.pool),
                 _ => return None,
@@ -205,7 +306,8 @@ impl Request<'_> {
                 "wait until that change has finished",
             ))
         });
-        problems.extend(busy);
+        // No node of a paused cluster changes, which is no sign of an update.
+        problems.extend(busy.filter(|_| facts.blocker.is_none()));
         problems
     }
 
@@ -240,7 +342,7 @@ impl Request<'_> {
             .status
             .nodes
             .iter()
-            .filter(|node| !self.selected.contains(&node.uid));
+            .filter(|node| !self.record.selects(node));
         let dead = others.filter(|node| facts.is_control_plane(node) && facts.is_dead(node));
         let dead: Vec<String> = dead.map(|node| node.name.clone()).collect();
 
@@ -270,7 +372,7 @@ impl Request<'_> {
         };
 
         let mut notes = Vec::new();
-        if self.facts.record.is_some() {
+        if self.is_resumed() {
             notes.push("This resumes an interrupted replacement, and skips the nodes that it has replaced.".to_owned());
         }
         if nodes.len() > 1 {
@@ -280,10 +382,20 @@ impl Request<'_> {
                 format_names(&names)
             ));
         }
-        for pool in group_by_pool(nodes).into_keys() {
+        let mut pauses_s = 0_u32;
+        for (pool, nodes) in group_by_pool(nodes) {
             notes.push(format!(
                 "Pool \"{pool}\" has one node fewer until a successor is ready."
             ));
+            let working = count(nodes.iter().filter(|node| self.facts.is_working(node)));
+            let interval_s = self.facts.repave_interval_s(pool);
+            if working > 1 && interval_s > 0 {
+                pauses_s = pauses_s.saturating_add(interval_s.saturating_mul(working - 1));
+                notes.push(format!(
+                    "Its repave interval of {} passes between two working nodes.",
+                    duration_text(interval_s)
+                ));
+            }
         }
         notes.extend(nodes.first().map(|_| match &self.options.keep_out {
             Some(reason) => format!("Each machine is marked Broken after its release: {reason}"),
@@ -291,8 +403,8 @@ impl Request<'_> {
         }));
 
         let mut plan = crate::plan::empty_plan();
-        plan.duration_p50_s = total_s(|step| step.p50_s);
-        plan.duration_p90_s = total_s(|step| step.p90_s);
+        plan.duration_p50_s = total_s(|step| step.p50_s).saturating_add(pauses_s);
+        plan.duration_p90_s = total_s(|step| step.p90_s).saturating_add(pauses_s);
         plan.notes = notes;
         plan
     }

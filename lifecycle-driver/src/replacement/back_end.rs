@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 
 use async_trait::async_trait;
-use lifecycle_core::{ClusterSpec, Policy};
+use lifecycle_core::{ClusterSpec, Millis, Policy};
 use sdk_transport::{Clock, Error};
 
-use super::record::Record;
+use super::ReplaceOptions;
+use super::record::{Record, Records};
 use crate::gate::{Effect, Permit, Protections};
 use crate::maas_access::MaasAccess;
 use crate::plan::safety_limits::OperationLimits;
@@ -27,6 +28,17 @@ pub(crate) struct PoolFacts {
     /// Equal to `max_size` unless the pool is autoscaled.
     pub(crate) min_size: u32,
     pub(crate) max_size: u32,
+    pub(crate) repave_interval_s: u32,
+}
+
+/// Whether an update is replacing nodes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Rollout {
+    #[default]
+    None,
+    /// Only the ages and the states of the nodes suggest it, and a replacement changes those too.
+    Suspected,
+    Certain,
 }
 
 /// One complete observation of a cluster.
@@ -37,14 +49,16 @@ pub(crate) struct ClusterFacts {
     pub(crate) pools: BTreeMap<String, PoolFacts>,
     /// The health of each control-plane node, by UID. A missing entry is unknown.
     pub(crate) members: BTreeMap<String, Health>,
-    /// The record of an unfinished run of the same request.
-    pub(crate) record: Option<Record>,
+    /// Why the members were judged only by the readiness of their nodes.
+    pub(crate) etcd_unverified: Option<String>,
+    pub(crate) records: Records,
     /// Why the back end would add no successor, such as a paused cluster.
     pub(crate) blocker: Option<Problem>,
     /// Why the back end would not remove a node, by UID.
     pub(crate) held_nodes: BTreeMap<String, String>,
-    /// Whether an update is replacing nodes.
-    pub(crate) is_rolling_out: bool,
+    pub(crate) rollout: Rollout,
+    /// When the last upgrade began, on the back end's clock. 0 if none is known.
+    pub(crate) upgraded_ms: Millis,
 }
 
 impl ClusterFacts {
@@ -69,6 +83,29 @@ impl ClusterFacts {
             !node.ready
         }
     }
+
+    pub(super) fn is_working(&self, node: &ObservedNode) -> bool {
+        !node.is_deleting() && !self.is_dead(node)
+    }
+
+    pub(super) fn repave_interval_s(&self, pool: &str) -> u32 {
+        self.pools
+            .get(pool)
+            .map_or(0, |pool| pool.repave_interval_s)
+    }
+
+    pub(super) fn ended_upgrade_ms(&self) -> Option<Millis> {
+        (self.rollout == Rollout::None).then_some(self.upgraded_ms)
+    }
+
+    /// An upgrade that had ended before the replacement began does not start again.
+    pub(super) fn is_rolling_out(&self, record: &Record) -> bool {
+        match self.rollout {
+            Rollout::None => false,
+            Rollout::Suspected => record.ended_upgrade_ms != Some(self.upgraded_ms),
+            Rollout::Certain => true,
+        }
+    }
 }
 
 /// The settings of the driver, and where it works.
@@ -83,13 +120,21 @@ pub(crate) struct Environment {
     pub(crate) limits: OperationLimits,
 }
 
-/// One cluster of a back end. `key` identifies a request, as in [`Record`].
+impl Environment {
+    /// Returns the time in which nine of ten new nodes become ready.
+    pub(super) fn slow_start_s(&self) -> u32 {
+        let timings = &self.policy.timings;
+        timings.deploy.p90_s.saturating_add(timings.join.p90_s)
+    }
+}
+
+/// One cluster of a back end.
 #[async_trait]
 pub(crate) trait ClusterNodes: Send + Sync {
     /// Reads everything that a decision needs. Reports the changes since the last read, if there is a reporter.
     async fn observe(
         &mut self,
-        key: &str,
+        options: &ReplaceOptions,
         report: Option<&Reporter>,
     ) -> Result<ClusterFacts, Error>;
 
@@ -101,8 +146,11 @@ pub(crate) trait ClusterNodes: Send + Sync {
 
     async fn read_protections(&self, effect: &Effect) -> Result<Protections, Error>;
 
-    /// Stores the record on the cluster. `None` removes it.
-    async fn store_record(&self, key: &str, record: Option<Record>) -> Result<(), Error>;
+    /// Keeps the nodes that are about to change from making an earlier upgrade look unfinished.
+    async fn prepare(&self, _report: &Reporter) {}
+
+    /// Stores the record of the request with this key on the cluster. `None` removes it.
+    async fn store_record(&self, key: &str, record: Option<&Record>) -> Result<(), Error>;
 
     /// Asks for the deletion of a node. Succeeds if the node is gone.
     async fn delete_node(&self, node: &ObservedNode, permit: Permit) -> Result<(), Error>;

@@ -11,15 +11,23 @@ use maas_client::{Client, CreateResourcePool, MachineUpdate, NodeStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
+use super::temporary_pool::{POOL_PREFIX, temporary_pool};
 use crate::gate::Permit;
 use crate::inventory::sent_constraints::machines_matching_sent_constraints;
 use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
-use crate::warning_codes::RELEASE_UNVERIFIED;
+use crate::warning_codes::{NOT_KEPT_OUT, RELEASE_UNVERIFIED};
 use crate::{ObservedNode, Problem};
 
-/// The start of a temporary resource pool's name. The rest is the machine's system ID.
-const POOL_PREFIX: &str = "palette-maas-replacing_";
+pub(super) fn not_kept_out_warning(hostname: &str, cause: &str) -> Problem {
+    let message = format!("{hostname} is not kept out, because {cause}");
+    let hint = message![
+        "if it runs a node, replace that with ",
+        Suggestion::Option("keep_out"),
+        "; otherwise mark it Broken in MAAS"
+    ];
+    Problem::warning(NOT_KEPT_OUT, message).hint(hint)
+}
 
 /// Returns what the nodes lack for their machines to be kept out.
 pub(super) fn check_prerequisites(
@@ -84,9 +92,9 @@ pub(super) struct Exclusion {
     pub(super) system_id: String,
     pub(super) hostname: String,
     /// The UID of the cluster and the key of the request.
-    request: (String, String),
+    pub(super) request: (String, String),
     /// The machine's own resource pool.
-    resource_pool: String,
+    pub(super) resource_pool: String,
     reason: String,
 }
 
@@ -97,8 +105,8 @@ pub(super) enum Outcome {
     MarkedBroken,
     /// The machine no longer exists.
     Deleted,
-    /// The machine stays in the temporary resource pool.
-    Stuck(Box<Problem>),
+    /// The machine stays in the temporary resource pool, and has this status.
+    Stuck(String),
 }
 
 impl Exclusion {
@@ -149,13 +157,41 @@ impl Exclusion {
         Ok(exclusion)
     }
 
-    /// Lists the exclusions that an earlier run of a request has left.
-    pub(super) async fn list_unfinished(
+    /// Like [`Self::begin`], for a machine whose node has already gone.
+    ///
+    /// Returns `Ok(None)` if the machine is out of service, and the cause if it is too late to keep it out.
+    pub(super) async fn catch_up(
         maas: &Client,
-        request: &(String, String),
-    ) -> Result<Vec<Self>, Error> {
+        system_id: &str,
+        request: (String, String),
+        reason: &str,
+        earlier: Option<&Self>,
+    ) -> Result<Result<Option<Self>, String>, Error> {
+        let Some(machine) = none_if_not_found(maas.machine(system_id).get().await)? else {
+            return Ok(Ok(earlier.cloned()));
+        };
+        let is_parked = machine
+            .pool
+            .is_some_and(|it| it.name == temporary_pool(system_id));
+        match machine.status {
+            _ if is_parked && earlier.is_some() => Ok(Ok(earlier.cloned())),
+            NodeStatus::Broken => Ok(Ok(earlier.cloned())),
+            NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Deployed => {
+                if let Some(earlier) = earlier {
+                    earlier.end(maas).await?;
+                }
+                Ok(Err(format!("it is {} again", machine.status_name)))
+            }
+            _ => Ok(Ok(Some(
+                Self::begin(maas, system_id, request, reason).await?,
+            ))),
+        }
+    }
+
+    /// Lists the exclusions that the requests for a cluster have left.
+    pub(super) async fn list_for_cluster(maas: &Client, uid: &str) -> Result<Vec<Self>, Error> {
         let mut exclusions = Self::list_all(maas).await?;
-        exclusions.retain(|exclusion| exclusion.request == *request);
+        exclusions.retain(|exclusion| exclusion.request.0 == uid);
         Ok(exclusions)
     }
 
@@ -169,8 +205,16 @@ impl Exclusion {
             .collect())
     }
 
-    pub(super) fn temporary_pool(&self) -> String {
-        format!("{POOL_PREFIX}{}", self.system_id)
+    fn temporary_pool(&self) -> String {
+        temporary_pool(&self.system_id)
+    }
+
+    pub(super) fn describe_place(&self) -> String {
+        format!(
+            "{} stays in resource pool \"{}\"",
+            self.hostname,
+            self.temporary_pool()
+        )
     }
 
     /// Marks the machine Broken and returns it to its resource pool, if MAAS has released it.
@@ -199,11 +243,7 @@ impl Exclusion {
             NodeStatus::Releasing | NodeStatus::DiskErasing => {
                 return Ok(Outcome::Pending(machine.status_name));
             }
-            _ => {
-                return Ok(Outcome::Stuck(Box::new(
-                    self.stuck_warning(&machine.status_name),
-                )));
-            }
+            _ => return Ok(Outcome::Stuck(machine.status_name)),
         }
         self.end(maas).await?;
         Ok(Outcome::MarkedBroken)
@@ -229,20 +269,9 @@ impl Exclusion {
         Ok(())
     }
 
-    fn stuck_warning(&self, status: &str) -> Problem {
-        let message = format!(
-            "{} stays in resource pool \"{}\" and is not marked Broken, because it is not free",
-            self.hostname,
-            self.temporary_pool()
-        );
-        let hint = message![
-            "check its BMC, release it with ",
-            Suggestion::call_on("machine", "release").for_object(&self.hostname),
-            ", then repeat ",
-            Suggestion::Retry
-        ];
-        Problem::warning(RELEASE_UNVERIFIED, message)
-            .with_evidence("MAAS status", status)
-            .hint(hint)
+    pub(super) fn stuck_warning(&self, status: &str) -> Problem {
+        let place = self.describe_place();
+        let message = format!("{place} and is not marked Broken, because it is not free");
+        Problem::warning(RELEASE_UNVERIFIED, message).with_evidence("MAAS status", status)
     }
 }

@@ -11,7 +11,7 @@ use crate::Problem;
 use crate::plan::format_count;
 use crate::plan::text::{append_reports, format_names};
 
-/// Options for replacing nodes of a cluster. Set either `nodes` or `pool`.
+/// Options for replacing nodes of a cluster. Set one of `nodes`, `pool` and `cancel`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -26,12 +26,21 @@ pub struct ReplaceOptions {
     pub keep_out: Option<String>,
     /// Approve the replacement. A saved plan approves it too.
     pub approve_repave: bool,
+    /// Cancel the cluster's unfinished replacements. Their remaining nodes stay, and no further machine is kept out.
+    pub cancel: bool,
 }
 
 impl ReplaceOptions {
     pub(super) fn validate(&self) -> Result<(), Error> {
         let selectors = [!self.nodes.is_empty(), self.pool.is_some()];
+        if self.cancel && (selectors.contains(&true) || self.keep_out.is_some()) {
+            let cancel = Suggestion::Option("cancel");
+            let message = message![cancel, " ends all unfinished replacements of the cluster"];
+            let hint = "pass it without nodes, a pool or a reason";
+            return Err(Error::invalid_input(message).with_hint(hint));
+        }
         let problem = match selectors {
+            _ if self.cancel => None,
             [false, false] => Some("no node is selected for replacement"),
             [true, true] => Some("both nodes and a pool are selected for replacement"),
             _ => None,
@@ -67,16 +76,37 @@ pub struct ReplacedNodes {
     pub replaced: Vec<String>,
     /// The hostnames of the machines that this run has marked Broken.
     pub kept_out: Vec<String>,
+    /// The nodes that stay because of `cancel`. Absent if the run was no cancellation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub canceled: Option<Vec<String>>,
     /// What is unfinished or not verified, such as a machine that MAAS could not release.
     pub warnings: Vec<Problem>,
     /// The duration in seconds, on the driver's clock.
     pub duration_s: u32,
 }
 
+impl ReplacedNodes {
+    pub(super) fn empty(name: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            replaced: Vec::new(),
+            kept_out: Vec::new(),
+            canceled: None,
+            warnings: Vec::new(),
+            duration_s: 0,
+        }
+    }
+}
+
 impl fmt::Display for ReplacedNodes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = &self.name;
-        if self.replaced.is_empty() {
+        if let Some(staying) = &self.canceled {
+            write_escaped!(f, "{name}: no replacement is unfinished now")?;
+            if !staying.is_empty() {
+                write_escaped!(f, "; not replaced: {}", format_names(staying))?;
+            }
+        } else if self.replaced.is_empty() {
             write_escaped!(
                 f,
                 "{name}: finished an interrupted replacement; no further node was replaced"

@@ -1,72 +1,18 @@
-//! Selects the nodes to replace, orders them, and says when the next one may go. Performs no I/O.
+//! Orders the nodes to replace, and says when the next one may go. Performs no I/O.
 
-use std::collections::BTreeSet;
+use lifecycle_core::{Millis, ms_of};
 
-use sdk_transport::{Error, ErrorKind};
-
-use super::ReplaceOptions;
-use super::back_end::ClusterFacts;
-use super::record::short_name;
-use crate::plan::text::format_names;
-use crate::status::count;
-use crate::{ObservedNode, Status};
-
-pub(super) fn is_named(node: &ObservedNode, name: &str) -> bool {
-    node.name == short_name(name) || node.system_id.as_deref() == Some(name)
-}
-
-/// Returns the UIDs of the nodes that the request still has to replace.
-pub(super) fn select_nodes(
-    cluster: &str,
-    options: &ReplaceOptions,
-    facts: &ClusterFacts,
-) -> Result<BTreeSet<String>, Error> {
-    let nodes = facts
-        .status
-        .nodes
-        .iter()
-        .filter(|node| !node.name.is_empty());
-    let selected = nodes.clone().filter(|node| {
-        options.pool.as_ref() == Some(&node.pool)
-            || options.nodes.iter().any(|name| is_named(node, name))
-    });
-    if let Some(record) = facts.record {
-        let remaining = selected.filter(|node| record.covers(node));
-        return Ok(remaining.map(|node| node.uid.clone()).collect());
-    }
-
-    let not_found = |what: String, label: &str, known: Vec<String>| {
-        Error::new(
-            ErrorKind::NotFound,
-            format!("cluster \"{cluster}\" has no {what}"),
-        )
-        .with_evidence(label, format_names(&known))
-        .with_hint(format!("pass one of these {label}"))
-    };
-    let is_missing = |name: &&String| !nodes.clone().any(|node| is_named(node, name));
-    if let Some(name) = options.nodes.iter().find(is_missing) {
-        let known = nodes.map(|node| node.name.clone()).collect();
-        return Err(not_found(format!("node \"{name}\""), "nodes", known));
-    }
-
-    let uids: BTreeSet<String> = selected.map(|node| node.uid.clone()).collect();
-    match &options.pool {
-        Some(pool) if uids.is_empty() => {
-            let known: BTreeSet<String> = nodes.map(|node| node.pool.clone()).collect();
-            let what = format!("nodes in a pool \"{pool}\"");
-            Err(not_found(what, "pools", known.into_iter().collect()))
-        }
-        _ => Ok(uids),
-    }
-}
+use super::back_end::{ClusterFacts, Environment};
+use super::record::Record;
+use crate::ObservedNode;
 
 /// Returns the selected nodes that are still listed: those that are leaving, then the dead ones, then the others.
-pub(super) fn order_nodes<'a>(
-    selected: &BTreeSet<String>,
-    facts: &'a ClusterFacts,
-) -> Vec<&'a ObservedNode> {
+pub(super) fn order_nodes(
+    facts: &ClusterFacts,
+    is_selected: impl Fn(&ObservedNode) -> bool,
+) -> Vec<&ObservedNode> {
     let nodes = facts.status.nodes.iter();
-    let mut nodes: Vec<_> = nodes.filter(|node| selected.contains(&node.uid)).collect();
+    let mut nodes: Vec<_> = nodes.filter(|node| is_selected(node)).collect();
     nodes.sort_by_key(|node| {
         (
             !node.is_deleting(),
@@ -78,6 +24,13 @@ pub(super) fn order_nodes<'a>(
     nodes
 }
 
+pub(super) fn order_recorded<'a>(
+    record: &Record,
+    facts: &'a ClusterFacts,
+) -> Vec<&'a ObservedNode> {
+    order_nodes(facts, |node| record.selects(node))
+}
+
 /// Whether a node must wait for the successors of the nodes before it.
 ///
 /// Cluster API adds no member to a control plane that has a dead one, so dead members all go before any successor.
@@ -86,18 +39,28 @@ pub(super) fn awaits_successors(node: &ObservedNode, facts: &ClusterFacts) -> bo
     !node.is_deleting() && !is_dead_member
 }
 
-/// Whether a pool has `size` nodes, no node is joining or leaving, and each successor is ready.
+/// Returns how long a working node must stay after the last successor in its pool has become ready.
 ///
-/// An older node that is not ready is no successor, so it holds nothing up.
-pub(super) fn is_settled(
-    status: &Status,
-    (pool, size): (&str, u32),
-    selected: &BTreeSet<String>,
-    is_old: impl Fn(&ObservedNode) -> bool,
-) -> bool {
-    let is_in_place = |node: &ObservedNode| {
-        let is_awaiting_turn = selected.contains(&node.uid) && !node.is_deleting();
-        is_awaiting_turn || (node.has_joined() && (is_old(node) || !node.is_sick()))
-    };
-    count(status.pool(pool)) >= size && status.pool(pool).all(is_in_place)
+/// No back end reports that moment, so the interval starts now, or earlier if even a slow start would have ended.
+pub(super) fn find_pause_ms(
+    env: &Environment,
+    record: &Record,
+    facts: &ClusterFacts,
+    node: &ObservedNode,
+) -> Millis {
+    let status = &facts.status;
+    let (begun, _) = record.split_begun(status);
+    let follows_working_node = begun.iter().any(|it| it.pool == node.pool && !it.was_dead);
+    if !follows_working_node || !facts.is_working(node) {
+        return 0;
+    }
+
+    let successors = status.pool(&node.pool).filter(|it| record.is_new(it));
+    let ready_times = successors.map(|it| {
+        let latest_ms = it.created_ms.map(|at_ms| at_ms + ms_of(env.slow_start_s()));
+        latest_ms.map_or(status.at_ms, |at_ms| at_ms.min(status.at_ms))
+    });
+    let interval_ms = ms_of(facts.repave_interval_s(&node.pool));
+    let end_ms = ready_times.max().map(|ready_ms| ready_ms + interval_ms);
+    end_ms.map_or(0, |end_ms| (end_ms - status.at_ms).max(0))
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod canary;
 pub(crate) mod created_resources;
+pub(crate) mod dead_nodes;
 pub(crate) mod failed_attempts;
 pub(crate) mod hidden_machines;
 pub(crate) mod machine_tracking;
@@ -18,10 +19,10 @@ use lifecycle_core::{MachineStatus, Millis, Timings, duration_text, ms_of};
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
-use crate::EventKind;
 use crate::inventory::{MachineSummary, convert_machine_status};
-use crate::remaining::text::name_remaining_work;
-use crate::remaining::{RemainingWork, WorkKind};
+use crate::remaining::RemainingWork;
+use crate::remaining::text::{name_remaining_work, unfinished_replacement_warnings};
+use crate::{EventKind, Problem};
 
 /// A snapshot of the status of a cluster or machine pools.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -233,7 +234,14 @@ impl Status {
     /// Whether nodes are still to be added or replaced, or their machines to be released.
     pub(crate) fn is_update_unfinished(&self) -> bool {
         let mut work = self.remaining.iter();
-        self.is_adding_nodes() || work.any(|item| item.kind != WorkKind::InstallPack)
+        self.is_adding_nodes() || work.any(RemainingWork::changes_nodes)
+    }
+
+    /// Returns a warning for each interrupted `replace`, with the command that finishes it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replacement_warnings(&self) -> Vec<Problem> {
+        unfinished_replacement_warnings(&self.remaining)
     }
 
     /// Whether Palette reports that a pool still lacks a node.

@@ -22,7 +22,7 @@ use crate::palette::plan::update::{blockers_with_source_positions, build_update_
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::ClusterState;
 use crate::plan::preview::workload_downtime_s;
-use crate::remaining::WorkKind;
+use crate::remaining::RemainingWork;
 use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
@@ -148,9 +148,7 @@ fn find_unfinished(diff: &ClusterDiff, document: &ClusterDocument) -> Option<Unf
     let status = &diff.status;
     let profiles = awaited_profiles(document, Some(&diff.stored));
     let mut work = status.remaining.iter();
-    if work.any(|item| item.kind != WorkKind::InstallPack)
-        || awaited_packs(status, &profiles).next().is_some()
-    {
+    if work.any(RemainingWork::changes_nodes) || awaited_packs(status, &profiles).next().is_some() {
         return Some(Unfinished::Change);
     }
 

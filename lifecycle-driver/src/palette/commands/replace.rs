@@ -4,27 +4,28 @@ use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use lifecycle_core::ClusterSpec;
-use palette_client::rollout::autoscaling_bounds;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Effect, Permit, Protections};
 use crate::palette::context::Context;
+use crate::palette::execute::rollout_record::settle_record;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
+use crate::palette::observe::etcd::read_etcd_pods;
 use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::awaited::Expectation;
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
-use crate::palette::store::replacement_record::{read_record, store_record};
+use crate::palette::store::replacement_record::{store_record, to_pool_facts};
 use crate::problem::none_if_not_found;
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::remaining::{WorkKind, of_kind};
-use crate::replacement::back_end::{ClusterFacts, ClusterNodes, Environment, Health, PoolFacts};
+use crate::replacement::back_end::{ClusterFacts, ClusterNodes, Environment, Health, Rollout};
 use crate::replacement::record::Record;
-use crate::replacement::{preview_replacement, replace_nodes};
+use crate::replacement::{is_selected, preview_replacement, replace_nodes};
 use crate::{
     ClusterPreview, ObservedNode, Operation, Problem, ReplaceOptions, ReplacedNodes, Status,
 };
@@ -113,12 +114,30 @@ impl<'a> PaletteNodes<'a> {
         problem.map(|problem| problem.with_path(""))
     }
 
-    /// Palette shows nothing of etcd, so a member is judged by its node.
-    fn judge_member(&self, node: &ObservedNode) -> Health {
-        match (node.has_joined(), node.ready) {
-            (true, true) if !node.is_sick() => Health::Healthy,
-            (true, false) if !self.watch.omits_node_readiness() => Health::Dead,
+    /// `pods` has the readiness of etcd's pods by node, if it could be read.
+    fn judge_member(&self, node: &ObservedNode, pods: Option<&BTreeMap<String, bool>>) -> Health {
+        let is_running = pods.map_or(Some(true), |pods| {
+            pods.get(&node.name.to_lowercase()).copied()
+        });
+        match (node.has_joined(), node.ready, is_running) {
+            (true, true, Some(true)) if !node.is_sick() => Health::Healthy,
+            (true, true, Some(false)) => Health::Dead,
+            (true, false, _) if !self.watch.omits_node_readiness() => Health::Dead,
             _ => Health::Unknown,
+        }
+    }
+
+    fn judge_rollout(&self, status: &Status) -> Rollout {
+        let mut outdated = of_kind(&status.remaining, WorkKind::ReplaceNode).peekable();
+        // No node is replaced while a repave awaits approval.
+        if outdated.peek().is_none() || status.repave_pending {
+            Rollout::None
+        } else if self.watch.rollout.stored.is_unfinished()
+            || outdated.any(crate::RemainingWork::is_open)
+        {
+            Rollout::Certain
+        } else {
+            Rollout::Suspected
         }
     }
 }
@@ -127,7 +146,7 @@ impl<'a> PaletteNodes<'a> {
 impl ClusterNodes for PaletteNodes<'_> {
     async fn observe(
         &mut self,
-        key: &str,
+        options: &ReplaceOptions,
         report: Option<&Reporter>,
     ) -> Result<ClusterFacts, Error> {
         let status = if let Some(report) = report {
@@ -141,35 +160,41 @@ impl ClusterNodes for PaletteNodes<'_> {
         };
         self.stored.count_autoscaled_nodes(&status);
 
-        let pools = self.stored.pools.iter().map(|pool| {
-            let (min_size, max_size) = autoscaling_bounds(pool).unwrap_or((pool.size, pool.size));
-            let is_control_plane = pool.is_control_plane;
-            (
-                pool.name.clone(),
-                PoolFacts {
-                    is_control_plane,
-                    min_size,
-                    max_size,
-                },
-            )
-        });
-        let members = status
-            .nodes
-            .iter()
-            .map(|node| (node.uid.clone(), self.judge_member(node)));
-        // No node is replaced while a repave awaits approval.
-        let has_outdated_nodes = of_kind(&status.remaining, WorkKind::ReplaceNode)
-            .next()
-            .is_some();
+        let pools = to_pool_facts(&self.stored.pools);
+        let records = self.watch.rollout.replacements.clone();
+        let is_member =
+            |node: &&ObservedNode| pools.get(&node.pool).is_some_and(|it| it.is_control_plane);
+        let members = || status.nodes.iter().filter(is_member);
+        let is_concerned = |node: &ObservedNode| {
+            let mut records = records.values().filter_map(|it| it.as_record());
+            is_selected(options, node) || records.any(|record| record.has_pool(&node.pool))
+        };
+
+        let (mut pods, mut etcd_unverified) = (None, None);
+        if !options.cancel && members().any(is_concerned) {
+            match Box::pin(read_etcd_pods(
+                &self.watch.cluster_handle(),
+                &self.stored.name,
+            ))
+            .await
+            {
+                Ok(read) => pods = Some(read),
+                Err(error) => etcd_unverified = Some(error.message().to_owned()),
+            }
+        }
+        let members =
+            members().map(|node| (node.uid.clone(), self.judge_member(node, pods.as_ref())));
 
         Ok(ClusterFacts {
             uid: self.stored.uid.clone(),
-            pools: pools.collect(),
             members: members.collect(),
-            record: read_record(&self.watch.cluster_handle(), key).await?,
+            etcd_unverified,
             blocker: self.find_blocker().await,
             held_nodes: BTreeMap::new(),
-            is_rolling_out: has_outdated_nodes && !status.repave_pending,
+            rollout: self.judge_rollout(&status),
+            upgraded_ms: self.watch.rollout.timeline.last_upgrade_ms().unwrap_or(0),
+            records,
+            pools,
             status,
         })
     }
@@ -189,7 +214,11 @@ impl ClusterNodes for PaletteNodes<'_> {
         read_protections(self.context, effect, &self.watch.last).await
     }
 
-    async fn store_record(&self, key: &str, record: Option<Record>) -> Result<(), Error> {
+    async fn prepare(&self, report: &Reporter) {
+        Box::pin(settle_record(&self.watch, report)).await;
+    }
+
+    async fn store_record(&self, key: &str, record: Option<&Record>) -> Result<(), Error> {
         store_record(&self.watch.cluster_handle(), key, record).await
     }
 

@@ -13,6 +13,7 @@ use crate::palette::context::Context;
 use crate::palette::execute::pool_removal::finish_pool_removal;
 use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::{Approval, clear_approval, report_and_save_approval};
+use crate::palette::execute::replacement_records::remove_finished_records;
 use crate::palette::execute::rollout_record::finish_rollout;
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
@@ -124,6 +125,7 @@ async fn run_update(
             reconciler.watch.poll(None).await?;
         }
         let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
+        warnings.extend(end_replacements(&reconciler, &diff.status, report).await);
         warnings.extend(concurrent_change_warning(name, &diff.changes.left));
         return Ok(done(diff.status, warnings));
     }
@@ -133,6 +135,11 @@ async fn run_update(
     reconciler.run(report).await?;
 
     let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
+    warnings.extend(end_replacements(&reconciler, &reconciler.watch.last, report).await);
+    for warning in reconciler.dead_node_warnings() {
+        report.warn(warning.clone());
+        warnings.push(warning);
+    }
     warnings.extend(reconciler.concurrent_change);
     reconciler.watch.fail_if_packs_failed()?;
 
@@ -168,6 +175,20 @@ async fn end_records(
     }
     let kept = finish_rollout(watch, report).await;
     unreleased.into_iter().chain(kept).collect()
+}
+
+/// Removes the records of finished replacements. Reports and returns the warnings about the others.
+async fn end_replacements(
+    reconciler: &UpdateReconciler<'_>,
+    status: &Status,
+    report: &Reporter,
+) -> Vec<Problem> {
+    Box::pin(remove_finished_records(&reconciler.watch, status, report)).await;
+    let warnings = status.replacement_warnings();
+    for warning in &warnings {
+        report.warn(warning.clone());
+    }
+    warnings
 }
 
 /// A saved plan that lists nodes approves their replacement.

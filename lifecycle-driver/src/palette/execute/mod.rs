@@ -8,6 +8,7 @@ pub(crate) mod pool_removal;
 pub(crate) mod profiles;
 pub(crate) mod reconciler;
 pub(crate) mod repave;
+pub(crate) mod replacement_records;
 pub(crate) mod rollout_record;
 pub(crate) mod sections;
 pub(crate) mod sender;

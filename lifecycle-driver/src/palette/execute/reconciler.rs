@@ -47,6 +47,7 @@ use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_er
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::Status;
 use crate::status::canary::CanaryWatch;
+use crate::status::dead_nodes::DeadNodes;
 use crate::status::node_attempts::NodeAttempts;
 use crate::{Change, DocumentRef, Problem};
 
@@ -134,6 +135,9 @@ impl<'a> UpdateReconciler<'a> {
         let binding = UpdateBinding::new(diff);
         let mut goal = UpdateGoal::for_update(diff);
         goal.ignores_pending_repave = !binding.may_cause_repave();
+        if !diff.changes.steps.is_empty() && !diff.changes.needs_maas() {
+            goal.dead_nodes = DeadNodes::before_edit(status, context.limits.is_canary);
+        }
 
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
@@ -254,6 +258,11 @@ impl<'a> UpdateReconciler<'a> {
             }
         }
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
+    }
+
+    pub(crate) fn dead_node_warnings(&self) -> Vec<Problem> {
+        let dead = &self.goal.dead_nodes;
+        dead.to_warnings(self.source.name(), &self.watch.last)
     }
 
     pub(crate) fn is_complete(&self, status: &Status) -> bool {

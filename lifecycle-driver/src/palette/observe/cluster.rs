@@ -19,6 +19,7 @@ use crate::palette::store::cluster::{
 use crate::palette::store::managed_settings::ManagedSettings;
 use crate::palette::store::profile_annotation::AppliedProfiles;
 use crate::palette::store::release_record::read_cluster_record;
+use crate::palette::store::replacement_record::read_records;
 use crate::palette::store::rollout_record::RolloutRecord;
 
 /// Returns why a repave is pending. Without reasons, it counts as replacing the nodes of all pools that receive updates.
@@ -130,6 +131,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
 
     Ok(StoredCluster {
         rollout: RolloutRecord::from_annotations(&metadata.annotations),
+        replacements: read_records(&metadata),
         are_agent_upgrades_paused: metadata
             .annotations
             .get(AGENT_LOCK_ANNOTATION)

@@ -15,8 +15,11 @@ use super::pack_updates::PackUpdates;
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::node_pool_spec::pool_from_palette;
 use crate::palette::store::node_settings::read_node_setting;
+use crate::palette::store::replacement_record::{read_records, to_pool_facts};
 use crate::palette::store::rollout_record::{OutdatedNodes, PoolRecord, RolloutRecord};
 use crate::remaining::{Facts, RemainingWork, WorkState, derive_remaining_work};
+use crate::replacement::progress::Replacements;
+use crate::replacement::record::Records;
 use crate::status::{ObservedNode, Status};
 
 /// Follows the rollouts of one cluster from poll to poll.
@@ -30,6 +33,8 @@ pub(crate) struct RolloutTracker {
     own: RolloutRecord,
     /// Whether an interrupted run has left its approval annotation, but no rollout record.
     has_unrecorded_change: bool,
+    /// The records of `replace` at the last poll.
+    pub(crate) replacements: Records,
     pub(crate) timeline: Timeline,
     pub(crate) packs: PackUpdates,
     /// The driver's time minus Palette's.
@@ -66,6 +71,7 @@ impl RolloutTracker {
     pub(crate) fn for_cluster(stored: &StoredCluster) -> Self {
         Self {
             settings: Some(stored.clone()),
+            replacements: stored.replacements.clone(),
             has_unrecorded_change: stored.approved.is_some() && !stored.rollout.is_unfinished(),
             ..Self::default()
         }
@@ -87,6 +93,7 @@ impl RolloutTracker {
         self.offset_ms = self.offset_ms.into_iter().chain(offset_ms).min();
         self.first_poll_ms.get_or_insert(status.at_ms);
         self.stored = RolloutRecord::from_annotations(&cluster.metadata.annotations);
+        self.replacements = read_records(&cluster.metadata);
         self.timeline = timeline;
 
         let clock = (status.at_ms, self.offset_ms.unwrap_or(0));
@@ -152,6 +159,16 @@ impl RolloutTracker {
         self.has_unrecorded_change || upgrades > self.stored.expected_upgrades
     }
 
+    pub(crate) fn replacements(&self) -> Replacements {
+        let stored = self.settings.as_ref();
+        let stored = stored.filter(|_| !self.replacements.is_empty());
+        stored.map_or_else(Replacements::default, |stored| Replacements {
+            cluster: stored.name.clone(),
+            records: self.replacements.clone(),
+            pools: to_pool_facts(&stored.pools),
+        })
+    }
+
     pub(crate) fn derive(&self, status: &Status) -> Vec<RemainingWork> {
         let mut facts = Facts {
             packs: self.packs.find_unfinished(status),
@@ -160,7 +177,9 @@ impl RolloutTracker {
         if let Some(stored) = self.settings.as_ref().filter(|_| status.is("Running")) {
             self.add_node_facts(stored, status, &mut facts);
         }
-        derive_remaining_work(status, &facts)
+        let mut work = derive_remaining_work(status, &facts);
+        work.extend(self.replacements().list_work(status));
+        work
     }
 
     fn add_node_facts(&self, stored: &StoredCluster, status: &Status, facts: &mut Facts) {

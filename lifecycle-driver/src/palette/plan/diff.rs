@@ -64,6 +64,7 @@ impl ClusterDiff {
         let mut work = self.status.remaining.clone();
         work.retain(|item| match item.kind {
             WorkKind::ReleaseMachine => true,
+            _ if !item.is_of_update() => true,
             _ if self.changes.pending_repave == PendingRepave::Reverted => false,
             WorkKind::ReplaceNode => !self.changes.may_replace_pool(&item.group),
             _ => true,

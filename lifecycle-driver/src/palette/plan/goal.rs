@@ -12,6 +12,7 @@ use crate::palette::observe::pack_updates::PACK_INSTALLATION_MS;
 use crate::palette::store::cluster::StoredCluster;
 use crate::reconcile::Awaited;
 use crate::remaining::{RemainingWork, WorkKind, of_kind};
+use crate::status::dead_nodes::DeadNodes;
 use crate::status::{ObservedNode, Status, count};
 
 /// The sizes that the pools must reach. All other conditions come from [`Status::remaining`].
@@ -34,6 +35,7 @@ pub(crate) struct UpdateGoal {
     pub(crate) resized_by_others: BTreeSet<String>,
     /// Whether a pending repave can only be another client's.
     pub(crate) ignores_pending_repave: bool,
+    pub(crate) dead_nodes: DeadNodes,
 }
 
 impl UpdateGoal {
@@ -132,10 +134,13 @@ impl UpdateGoal {
         let complete = self.awaited_sizes().all(|(pool, size)| {
             let (min, max) = self.bounds(pool, *size);
             (min..=max).contains(&count(status.pool(pool)))
-                && status.pool(pool).all(is_ready_and_staying)
+                && status
+                    .pool(pool)
+                    .all(|node| is_ready_and_staying(node) || self.dead_nodes.includes(node))
         });
         let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
-        status.is_running_and_healthy()
+        let is_excused = status.is("Running") && self.dead_nodes.explain(status);
+        (status.is_running_and_healthy() || is_excused)
             && !self.awaits_repave(status)
             && complete
             && !status.nodes.iter().any(is_in_removed_pool)

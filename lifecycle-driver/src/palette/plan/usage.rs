@@ -67,7 +67,10 @@ fn is_at_rest(diff: &ClusterDiff) -> bool {
         && !status.repave_pending
         && status.unready_packs.is_empty()
         && !status.is_adding_nodes()
-        && status.remaining.is_empty()
+        && !status
+            .remaining
+            .iter()
+            .any(crate::RemainingWork::is_of_update)
         && status.nodes.iter().all(is_ready_and_staying)
         && !diff.stored.modified_ms.is_some_and(is_recent)
 }

@@ -84,6 +84,7 @@ pub(crate) struct StoredCluster {
     pub(crate) labels: BTreeMap<String, String>,
     /// The labels in which the driver keeps its records if Palette drops annotations.
     pub(crate) record_labels: BTreeMap<String, String>,
+    pub(crate) replacements: crate::replacement::record::Records,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::{APPROVAL_NEEDED, ReplaceOptions};
+use lifecycle_driver::{APPROVAL_NEEDED, ReplaceOptions, WorkKind};
 
 use crate::support::fake_management_cluster::start_one_worker_cluster_with_paused_clock;
 use crate::support::simulated_time::run_until;
@@ -49,4 +49,29 @@ async fn worker_is_replaced_and_its_machine_is_kept_out() {
             .values()
             .all(|object| !object.to_string().contains("palette-maas/replacing"))
     );
+}
+
+#[tokio::test]
+async fn status_names_an_interrupted_replacement_until_it_is_canceled() {
+    let (management, _kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    let (driver, testbed) = (&management.driver, &management.testbed);
+    let options = ReplaceOptions::new()
+        .nodes([&worker])
+        .keep_out("failed DIMM");
+    let mut operation = driver.replace("edge", &options.approve_repave(true));
+    run_until(testbed, &mut operation, Duration::from_secs(300), || false).await;
+    drop(operation);
+
+    let remaining = driver.status("edge").await.unwrap().remaining;
+    let item = remaining
+        .iter()
+        .find(|it| it.kind == WorkKind::KeepMachineOut);
+    let command = format!("palette-maas replace edge {worker} --keep-out 'failed DIMM'");
+    assert_eq!(item.unwrap().command, Some(command));
+
+    let cancel = ReplaceOptions::new().cancel(true);
+    driver.replace("edge", &cancel).await.unwrap();
+    assert_eq!(driver.status("edge").await.unwrap().remaining, []);
+    let pool = testbed.region().machine_named(&worker).unwrap().pool;
+    assert!(!pool.starts_with("palette-maas"), "{pool}");
 }

@@ -1,5 +1,8 @@
 //! Replacing chosen nodes of a Palette cluster.
 
+mod checks;
+mod remaining_work;
+
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -373,6 +373,11 @@ impl Session {
                 })
                 .await
             }
+            Command::Replace(replace) if replace.cancel => {
+                self.replace(ReplaceOptions::new().cancel(true)).await?;
+                self.lab.unfinished_exclusions.lock().unwrap().clear();
+                Ok(())
+            }
             Command::Replace(replace) => {
                 let mut options = ReplaceOptions::new().approve_repave(true);
                 options.keep_out = replace.keep_out.then(|| "a fan is noisy".to_owned());

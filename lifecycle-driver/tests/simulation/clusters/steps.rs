@@ -94,6 +94,9 @@ pub(crate) struct Replace {
     pub(crate) node: Option<usize>,
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) keep_out: bool,
+    /// Cancels the unfinished replacements instead.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) cancel: bool,
 }
 
 impl Replace {
@@ -101,18 +104,22 @@ impl Replace {
         Self {
             node: None,
             keep_out: false,
+            cancel: false,
         },
         Self {
             node: Some(0),
             keep_out: false,
+            cancel: false,
         },
         Self {
             node: Some(1),
             keep_out: false,
+            cancel: false,
         },
         Self {
             node: Some(2),
             keep_out: true,
+            cancel: false,
         },
     ];
 }

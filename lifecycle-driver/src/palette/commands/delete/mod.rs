@@ -26,7 +26,7 @@ use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
     find_abandoned_machines, leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
 };
-use crate::gate::{Consent, Proposal};
+use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
@@ -40,6 +40,7 @@ use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not
 use crate::plan::operation_plan::OperationPlan;
 use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor};
+use crate::replacement::after_deletion::{announce_keep_out, keep_machines_out};
 use crate::status::planning_input::EngineInput;
 use crate::status::{ObservedMachine, Status};
 use crate::{Operation, Resource, ResourceKind};
@@ -147,6 +148,8 @@ async fn plan_deletion<'a>(
     proposal
         .skipped_checks
         .extend(accounts.skipped_check.clone());
+    let keep_out = announce_keep_out(&watch.rollout.replacements);
+    proposal.skipped_checks.extend(keep_out);
     let deleted = &mut proposal.effect.base.lost;
     deleted.extend(accounts.resources.iter().map(to_affected_resource));
 
@@ -215,8 +218,10 @@ async fn run_deletion(
     let proposal = propose_cleanup(&scoped, name, &accounts.resources);
     let permit = proposal.admit(&scoped.limits, Consent::NONE)?;
 
-    let (machines, mut leftovers) =
-        Box::pin(verify_earlier_deletion(&scoped, name, &accounts, report)).await?;
+    let (machines, mut leftovers) = Box::pin(verify_earlier_deletion(
+        &scoped, name, &accounts, permit, report,
+    ))
+    .await?;
     leftovers.extend(delete_unused_cloud_accounts(&scoped, &accounts, permit, report).await);
 
     Ok(DeletedCluster {
@@ -235,6 +240,7 @@ async fn verify_earlier_deletion(
     context: &Context,
     name: &str,
     accounts: &OwnAccounts,
+    permit: Permit,
     report: &Reporter,
 ) -> Result<(Vec<ObservedMachine>, Vec<Leftover>), Error> {
     let record = accounts.record.as_ref();
@@ -266,6 +272,7 @@ async fn verify_earlier_deletion(
         )
         .await?;
     }
+    keep_machines_out(context.maas.client(), (uid, None), permit, report).await;
     let machines = list_former_machines(&watch, name, report);
     Ok((machines, watch.unreleased_machines()))
 }
@@ -290,6 +297,7 @@ async fn delete_existing_cluster(
     let proposal = with_erasure_if_planned(proposal, context.maas.client(), &context.limits).await;
     let permit = context.admit(proposal, Consent::NONE, report)?;
     let before = watch.last.clone();
+    let replacements = watch.rollout.replacements.clone();
     let mut is_forced = matches!(mode, DeletionMode::Force { .. });
 
     // Record the affected resources first, so that they are reported even if the request fails.
@@ -356,6 +364,8 @@ async fn delete_existing_cluster(
     });
     delete_and_wait(&mut watch, &cluster, request, report).await?;
     report.mark_resource_removed(&cluster);
+    let owner = (&*found.uid, Some(&replacements));
+    keep_machines_out(context.maas.client(), owner, permit, report).await;
 
     let mut leftovers = delete_unused_cloud_accounts(context, &accounts, permit, report).await;
     report.report_step(format!("{name} (cluster): checking for leftover resources"));

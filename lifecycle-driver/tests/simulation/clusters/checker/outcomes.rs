@@ -139,7 +139,19 @@ impl Checker {
                 let successors = cluster.nodes.iter().filter(is_successor);
                 successors.filter(|it| it.is_ready).count() >= run.losses.named.len()
             } else {
-                is_settled(&cluster)
+                // An edit that touches no node does not answer for a node that was dead before, and that its plan names.
+                let mut judged = cluster.clone();
+                let touches_no_node = !plan.changes.is_empty()
+                    && agreement.machines_lost() == 0
+                    && agreement.taken.values().all(|it| *it == 0);
+                for node in judged.nodes.iter_mut().filter(|_| touches_no_node) {
+                    let was_dead = run
+                        .first_nodes
+                        .iter()
+                        .any(|it| it.uid == node.uid && !it.is_ready);
+                    node.is_ready |= was_dead && has_warned("W_NODE_NOT_READY");
+                }
+                is_settled(&judged)
             };
             verdicts.push(Check::MatchesDocument.requires(is_ready, || {
                 format!("{outcome} before its nodes were ready")

@@ -21,7 +21,8 @@ impl Run {
     /// Whether a change in MAAS is a step of keeping a machine out.
     pub(super) fn names_exclusion(&self, write: &Write, change: &Difference) -> bool {
         let edits_resource_pool = write.target.contains("/resourcepool");
-        self.is_replacement()
+        // A deletion finishes what an interrupted replacement has left.
+        (self.is_replacement() || self.is_deletion())
             && match change.segments()[..] {
                 // A machine shows the description of its resource pool.
                 ["machines", id, "pool", "description"] if edits_resource_pool => {

@@ -32,8 +32,9 @@ impl Run {
             (_, ["labels", key]) if key.starts_with("palette-maas-managed-") => {
                 self.applies_document()
             }
-            (Command::Replace(_) | Command::ResumeReplacement, ["labels", key]) => {
-                key.starts_with("palette-maas-replacing-")
+            // `apply` only removes the record of a finished replacement.
+            (_, ["labels", key]) if key.starts_with("palette-maas-replacing-") => {
+                self.is_replacement() || (self.applies_document() && change.after.is_null())
             }
             (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
                 true

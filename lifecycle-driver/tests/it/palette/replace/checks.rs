@@ -1,0 +1,122 @@
+//! What a replacement checks before a working node goes, and what an edit does beside a dead node.
+
+use maas_client::MachineUpdate;
+use testbed::{Fault, FaultKind};
+
+use super::*;
+use crate::support::simulated_time::maas_client;
+
+#[tokio::test(start_paused = true)]
+async fn working_node_stays_if_it_can_get_no_successor() {
+    let lab = start(1, json!({})).await;
+    let workers = nodes(&lab, "workers").await;
+    let (maas, region) = (maas_client(&lab.testbed), lab.testbed.region());
+    for machine in region.machines().iter().filter(|it| it.status == "Ready") {
+        region.allocate(&machine.system_id, "admin", "").unwrap();
+    }
+    let elsewhere = MachineUpdate::new().pool("pool-a");
+    maas.machine(&workers[0].name)
+        .update(&elsewhere)
+        .await
+        .unwrap();
+    lab.testbed.history().clear();
+
+    let parts = ["would shrink pool", &workers[0].name];
+    assert_refused(&lab, &named(&workers[..1]), &parts).await;
+    lab.driver
+        .replace("shop", &named(&workers[1..2]))
+        .await
+        .unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn repave_interval_passes_only_between_working_nodes() {
+    let mut lab = start(1, json!({})).await;
+    lab.fields["workers"][0]["node_repave_interval_s"] = json!(2 * 3600);
+    lab.apply().await.unwrap();
+    let workers = nodes(&lab, "workers").await;
+    lab.testbed.region().shut_down(&workers[2].name).unwrap();
+    lab.testbed.clock().advance(MINUTE * 2).await;
+
+    let options = whole("workers");
+    let preview = lab.driver.preview_replace("shop", &options).await.unwrap();
+    let result = lab.driver.replace("shop", &options).await.unwrap();
+    assert_eq!(result.replaced[0], workers[2].name);
+    for duration_s in [preview.plan.duration_p50_s, result.duration_s] {
+        assert!((2 * 3600..4 * 3600).contains(&duration_s), "{duration_s}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn plan_warns_only_of_the_last_working_node() {
+    let lab = start(1, json!({})).await;
+    for size in [2, 1] {
+        lab.driver
+            .scale("shop", Some("workers"), size)
+            .await
+            .unwrap();
+        let options = whole("workers");
+        let preview = lab.driver.preview_replace("shop", &options).await.unwrap();
+        let is_warned = preview
+            .warnings
+            .iter()
+            .any(|it| it.code == "W_LAST_WORKING_NODE");
+        assert_eq!(is_warned, size == 1, "{preview}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn edit_that_touches_no_node_succeeds_beside_a_dead_one() {
+    let mut lab = start(3, json!({})).await;
+    let dead = &nodes(&lab, "control-plane").await[..1];
+    kill(&lab, dead).await;
+    lab.driver = lab.driver.clone().timeout(MINUTE * 60);
+
+    lab.fields["tags"] = json!(["team:shop"]);
+    let said = ["W_NODE_NOT_READY", &dead[0].name, "replace"];
+    assert_contains(lab.plan().await, &said[1..]);
+    assert_contains(lab.apply().await.unwrap(), &said);
+
+    lab.fields["workers"][0]["size"] = json!(4);
+    assert_eq!(lab.apply().await.unwrap_err().kind(), ErrorKind::Timeout);
+}
+
+#[tokio::test(start_paused = true)]
+async fn etcd_is_judged_by_its_pods_if_they_can_be_read() {
+    let lab = start(3, json!({})).await;
+    let members = nodes(&lab, "control-plane").await;
+    let options = named(&members[..1]);
+    let preview = async || lab.driver.preview_replace("shop", &options).await.unwrap();
+    let answer = |status, body: Value| {
+        let (retry_after, body) = (None, Some(body.to_string()));
+        let kind = FaultKind::Status {
+            status,
+            retry_after,
+            body,
+        };
+        lab.testbed.faults().clear();
+        lab.testbed
+            .faults()
+            .inject(Fault::new("GET", "*/kube-system/pods", kind));
+    };
+    assert_eq!(preview().await.warnings, []);
+
+    let pods = members.iter().zip(["True", "True", "False"]).map(|(node, ready)| {
+        json!({
+            "metadata": {"name": format!("etcd-{}", node.name), "ownerReferences": [{"kind": "Node"}]},
+            "status": {"conditions": [{"type": "Ready", "status": ready}]},
+        })
+    });
+    answer(200, json!({"items": Vec::from_iter(pods)}));
+    assert_refused(
+        &lab,
+        &options,
+        &["another member is dead", &members[2].name],
+    )
+    .await;
+
+    answer(403, json!({}));
+    let preview = preview().await;
+    assert!(preview.feasible, "{preview}");
+    assert_contains(preview, &["etcd was not verified"]);
+}
