@@ -84,7 +84,7 @@ mod sorting;
 pub mod spec;
 mod validate;
 
-pub use admit::{CapacityReport, PoolCapacity, admit, check_capacity};
+pub use admit::{CapacityReport, PoolCapacity, admit, check_capacity, check_capacity_by_zone};
 #[doc(hidden)]
 pub use json::decide_from_text;
 pub use json::{read_json, unknown_field};

@@ -404,7 +404,7 @@ pub(crate) fn list_unrecorded_machines(
 /// Describes the wait for a machine's release. `label` is its current MAAS status.
 pub(crate) fn awaited_release(hostname: &str, label: &str) -> Awaited {
     let hint = message![
-        "erasing disks can take a day; in any other status, inspect the machine with ",
+        "erasing disks can take a day; in any other status, check that MAAS reaches the machine's BMC, or inspect it with ",
         Suggestion::call_on("machine(…)", "diagnose").for_object(hostname)
     ];
     let machine = format!("machine \"{hostname}\" in MAAS");

@@ -128,6 +128,42 @@ pub fn check_capacity(cluster: &ClusterSpec, world: &World) -> CapacityReport {
     supply.assign_to_cluster(&fleet, cluster)
 }
 
+/// Like [`check_capacity`] for a new cluster, but counts each zone separately where nodes are bound to one.
+///
+/// Returns the parts of the pools, which keep their pools' names, with the capacity of each.
+#[doc(hidden)]
+#[must_use]
+pub fn check_capacity_by_zone(
+    cluster: &ClusterSpec,
+    world: &World,
+) -> Vec<(PoolSpec, PoolCapacity)> {
+    let whole = check_capacity(cluster, world).pools;
+    let parts = cluster.pools().zip(&whole).flat_map(|(pool, found)| {
+        if pool.binds_members_to_zones(cluster.managed_by) {
+            pool.split_members(|zone| found.zones.get(zone).copied().map_or(0, to_usize))
+        } else {
+            pool.split_into_deployments(cluster.managed_by)
+        }
+    });
+    let parts: Vec<PoolSpec> = parts.collect();
+
+    // Pools are served in the order of their names, and must differ in them.
+    let mut split = ClusterSpec::new(&cluster.id);
+    for (index, part) in parts.iter().enumerate() {
+        split.workers.push(PoolSpec {
+            id: format!("{index:06}"),
+            role: PoolRole::Worker,
+            ..part.clone()
+        });
+    }
+    let found = check_capacity(&split, world).pools;
+    let named = parts.into_iter().zip(found).map(|(part, found)| {
+        let pool = part.id.clone();
+        (part, PoolCapacity { pool, ..found })
+    });
+    named.collect()
+}
+
 /// Counts the machines that each constraint rules out for `pool`.
 pub(crate) fn exclusion_counts(pool: &PoolSpec, world: &World) -> BTreeMap<Constraint, u32> {
     let synthetic = SyntheticSpecs::new(world);

@@ -12,7 +12,7 @@ mod rollout;
 mod update;
 
 pub(crate) use capacity::exclusion_counts;
-pub use capacity::{CapacityReport, PoolCapacity, check_capacity};
+pub use capacity::{CapacityReport, PoolCapacity, check_capacity, check_capacity_by_zone};
 
 use crate::fleet::clock::{self, ClockReading};
 use crate::fleet::{Cluster, Fleet, SyntheticSpecs, state};

@@ -5,19 +5,19 @@ use crate::{
     PreviewOptions, Request, Strategy, World,
 };
 
-use super::{IsCancelled, Pace, PlanDetail, PreviewInputs};
+use super::{IsCancelled, Pace, PlanDetail, PreviewInputs, Spares};
 
 /// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
 pub(super) fn simulate_alternatives(
     initial: &World,
     request: Option<&Request>,
-    options: &PreviewOptions,
+    (options, spares): (&PreviewOptions, Spares),
     plan: &Plan,
     is_spare_machine_useless: bool,
     is_cancelled: IsCancelled<'_>,
 ) -> Vec<Alternative> {
     let judged = |change: Change, world: &World, request: Option<&Request>| {
-        let scope = PreviewInputs::new(world, request, options);
+        let scope = PreviewInputs::new(world, request, options, spares);
         let plan = if scope.refused.is_empty() {
             scope
                 .run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)

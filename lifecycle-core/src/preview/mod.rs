@@ -69,16 +69,33 @@ pub fn preview(world: &World, request: Option<&Request>, options: &PreviewOption
 #[doc(hidden)]
 pub type IsCancelled<'a> = &'a dyn Fn() -> bool;
 
+/// Where a control plane that binds its nodes to zones can use a free machine.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Spares {
+    InOwnZone,
+    /// The machines are placeholders, so their zones say nothing.
+    InAnyZone,
+}
+
 /// Previews an update in the order that the Palette and Cluster API drivers use.
 ///
 /// A removed pool keeps its machines until everything else is running, so new pools need other machines.
 #[doc(hidden)]
 #[must_use]
 pub fn preview_update(world: &World, target: ClusterSpec, is_cancelled: IsCancelled<'_>) -> Plan {
+    preview_update_with(world, target, Spares::InOwnZone, is_cancelled)
+}
+
+pub(crate) fn preview_update_with(
+    world: &World,
+    target: ClusterSpec,
+    spares: Spares,
+    is_cancelled: IsCancelled<'_>,
+) -> Plan {
     let planned = |target| {
         let request = Request::update(target);
         let options = PreviewOptions::sized_for(world, Some(&request));
-        preview_cancellable(world, Some(&request), &options, is_cancelled)
+        preview_with(world, Some(&request), &options, spares, is_cancelled)
     };
     let present = world
         .desired
@@ -109,7 +126,17 @@ pub fn preview_cancellable(
     options: &PreviewOptions,
     is_cancelled: IsCancelled<'_>,
 ) -> Plan {
-    let mut scope = PreviewInputs::new(world, request, options);
+    preview_with(world, request, options, Spares::InOwnZone, is_cancelled)
+}
+
+pub(crate) fn preview_with(
+    world: &World,
+    request: Option<&Request>,
+    options: &PreviewOptions,
+    spares: Spares,
+    is_cancelled: IsCancelled<'_>,
+) -> Plan {
+    let mut scope = PreviewInputs::new(world, request, options, spares);
     scope.ignore_windows_if_blocked(is_cancelled);
 
     let mut is_spare_machine_useless = false;
@@ -138,7 +165,7 @@ pub fn preview_cancellable(
         plan.alternatives = simulate_alternatives(
             world,
             request,
-            options,
+            (options, spares),
             &plan,
             is_spare_machine_useless,
             is_cancelled,
@@ -187,6 +214,7 @@ struct PreviewInputs {
     by_controllers: bool,
     /// The specs from which the existing nodes were created.
     before: Vec<ClusterSpec>,
+    spares: Spares,
 }
 
 /// Errors that the engine reports at admission, but that Cluster API only encounters during the rollout.
@@ -232,7 +260,12 @@ fn end_callers_work(node: &mut Node) {
 }
 
 impl PreviewInputs {
-    fn new(initial: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
+    fn new(
+        initial: &World,
+        request: Option<&Request>,
+        options: &PreviewOptions,
+        spares: Spares,
+    ) -> Self {
         let mut world = initial.clone();
         let before = world.desired.clusters.clone();
         let mut refused = Vec::new();
@@ -313,6 +346,7 @@ impl PreviewInputs {
             warned,
             by_controllers,
             before,
+            spares,
         }
     }
 
@@ -365,8 +399,13 @@ impl PreviewInputs {
             return SimulationOutcome::default();
         }
         if self.by_controllers {
-            let rollout =
-                rollout::Rollout::new(&self.world, &self.before, self.subject.as_deref(), pace);
+            let rollout = rollout::Rollout::new(
+                &self.world,
+                &self.before,
+                self.subject.as_deref(),
+                pace,
+                self.spares,
+            );
             return SimulationOutcome {
                 plan: rollout.run(self.max_steps, is_cancelled),
                 is_spare_machine_useless: false,

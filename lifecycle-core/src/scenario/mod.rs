@@ -10,12 +10,12 @@ use self::world::world_before_change;
 use crate::model::count_with_noun;
 use crate::model::{Erase, OnNoSpare, Planner};
 use crate::prelude::*;
+use crate::preview::{Spares, preview_update_with, preview_with};
 use crate::spec::change_rules::check_palette_control_plane_size;
 use crate::validate::first_error;
 use crate::{
     ClusterSpec, Code, Finding, IsCancelled, Limits, MachineStatus, ManagedBy, Plan, PoolRole,
-    PoolSpec, PreviewOptions, Refusal, Request, Strategy, World, preview_cancellable,
-    preview_update,
+    PoolSpec, PreviewOptions, Refusal, Request, Strategy, World,
 };
 use crate::{Millis, Opening};
 
@@ -367,6 +367,19 @@ impl Scenario {
         let spares = count_with_noun(free.count(), "spare machine", "spare machines");
         let mut notes = vec![format!("Assumes {spares} and typical step durations.")];
 
+        if let Some((old, new)) = current
+            .control_plane
+            .as_ref()
+            .zip(target.control_plane.as_ref())
+            && old.revision != new.revision
+            && new.strategy != Strategy::ContractFirst
+            && new.binds_members_to_zones(target.managed_by)
+        {
+            notes.push(
+                "A real control plane needs a spare machine in each of its zones.".to_owned(),
+            );
+        }
+
         let is_ignored = |pool: &PoolSpec| {
             pool.max_parallel > 1 && !matches!(pool.strategy, Strategy::Custom { .. })
         };
@@ -412,9 +425,20 @@ impl Scenario {
                 alternatives: false,
                 ..PreviewOptions::sized_for(&self.world, Some(&request))
             };
-            preview_cancellable(&self.world, Some(&request), &options, is_cancelled)
+            preview_with(
+                &self.world,
+                Some(&request),
+                &options,
+                Spares::InAnyZone,
+                is_cancelled,
+            )
         } else {
-            preview_update(&self.world, self.target.clone(), is_cancelled)
+            preview_update_with(
+                &self.world,
+                self.target.clone(),
+                Spares::InAnyZone,
+                is_cancelled,
+            )
         };
 
         plan.notes.extend_from_slice(&self.notes);
@@ -456,7 +480,12 @@ impl Scenario {
             workers: current.workers.clone(),
             ..self.target.clone()
         };
-        let once = preview_update(&self.world, control_plane_only, is_cancelled);
+        let once = preview_update_with(
+            &self.world,
+            control_plane_only,
+            Spares::InAnyZone,
+            is_cancelled,
+        );
 
         plan.duration_p50_s = plan
             .duration_p50_s

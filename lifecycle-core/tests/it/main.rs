@@ -23,6 +23,7 @@ mod json_entry;
 mod json_text;
 mod large_pools;
 mod laws;
+mod member_zones;
 mod message_text;
 mod model;
 mod network;

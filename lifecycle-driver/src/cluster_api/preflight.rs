@@ -1,11 +1,11 @@
 //! Preflight checks against MAAS. The provider validates nothing before it allocates, and retries failures forever.
 
-use cluster_api::{Options, zone_sizes};
+use cluster_api::Options;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{
-    ClusterSpec, Code, MachineStatus, ManagedBy, PoolCapacity, PoolRole, PoolSpec, Power, World,
-    arg, check_capacity,
+    ClusterSpec, Code, MachineStatus, ManagedBy, PoolSpec, Power, World, arg,
+    check_capacity_by_zone,
 };
 use maas_client::rights::{Right, Rights};
 use sdk_transport::Error;
@@ -139,44 +139,23 @@ async fn check_maas_key_is_admin(client: &maas_client::Client, inventory: &MaasI
     Check::failed(CheckName::MaasKey, inventory.describe_user(), problem)
 }
 
-/// The machines of one pool in one zone: a MachineDeployment, or a part of the control plane.
-struct ZoneGroup {
-    path: String,
-    pool: String,
-    spec: PoolSpec,
+/// Returns the specification without the constraints that the provider ignores, such as architecture.
+fn to_provider_spec(document: &ClusterDocument) -> ClusterSpec {
+    let mut spec = document.plan();
+    spec.managed_by = ManagedBy::ClusterApi;
+    for pool in spec.control_plane.iter_mut().chain(&mut spec.workers) {
+        if !is_vm_pool(pool) {
+            pool.min_disk_gb = 0;
+        }
+        pool.arch = None;
+        pool.spread_by = None;
+    }
+    spec
 }
 
-/// Splits the pools by zone, and drops the constraints that the provider ignores, such as architecture.
-fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
-    let mut groups = Vec::new();
-    for (path, pool) in resources::pools_with_paths(plan) {
-        let zones = match pool.azs.as_slice() {
-            [] => vec![(Vec::new(), pool.size)],
-            zones => {
-                let sizes = zone_sizes(pool.size, zones);
-                let zones = zones.iter().map(|zone| vec![zone.clone()]);
-                zones.zip(sizes).collect()
-            }
-        };
-
-        for (index, (azs, size)) in zones.into_iter().enumerate() {
-            let disk_gb = pool.min_disk_gb;
-            let min_disk_gb = if is_vm_pool(pool) { disk_gb } else { 0 };
-            let mut spec = pool.clone();
-            spec.id = format!("{}-{index}", pool.id);
-            spec.role = PoolRole::Worker;
-            spec.size = size;
-            spec.azs = azs;
-            spec.min_disk_gb = min_disk_gb;
-            spec.arch = None;
-            spec.spread_by = None;
-            let path = path.clone();
-            let pool = pool.id.clone();
-            groups.push(ZoneGroup { path, pool, spec });
-        }
-    }
-
-    groups
+fn zone_suffix(part: &PoolSpec) -> String {
+    let zone = part.azs.first();
+    zone.map_or_else(String::new, |zone| format!(" in zone {zone}"))
 }
 
 fn check_machines(
@@ -191,19 +170,20 @@ fn check_machines(
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
 
-    let groups = split_pools_by_zone(&document.plan());
-    let mut desired = ClusterSpec::new(document.name.clone());
-    desired.workers = groups.iter().map(|group| group.spec.clone()).collect();
     let mut world = World::new(now_ms);
     world.observed.as_of_ms = now_ms;
     world.observed.machines.clone_from(machines);
-    let report = check_capacity(&desired, &world);
+    let sent = to_provider_spec(document);
+    let parts = check_capacity_by_zone(&sent, &world);
 
-    let found = groups.iter().zip(&report.pools);
-    let mut problems: Vec<Problem> = found
-        .clone()
-        .filter_map(|(group, found)| group.check_capacity(found, inventory))
-        .collect();
+    let mut problems = Vec::new();
+    for (path, pool) in resources::pools_with_paths(&sent) {
+        let own = parts.iter().filter(|(part, _)| part.id == pool.id);
+        problems.extend(own.filter_map(|(part, found)| {
+            let name = (&*pool.id, &*zone_suffix(part));
+            check_pool_capacity(name, part, found, inventory, &path)
+        }));
+    }
     let mut spec = document.plan();
     spec.managed_by = lifecycle_core::ManagedBy::ClusterApi;
     problems.extend(check_protected_for_creation(&spec, inventory, policy));
@@ -226,7 +206,7 @@ fn check_machines(
     let unknown_power = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
             && machine.status == MachineStatus::Ready
-            && groups.iter().any(|group| machine.fits(&group.spec))
+            && sent.pools().any(|pool| machine.fits(pool))
     });
     problems.extend(unknown_power.map(|machine| {
         let message = format!(
@@ -239,31 +219,14 @@ fn check_machines(
             .with_arg(arg::MACHINE, machine.hostname.clone())
     }));
 
-    let summary = found.map(|(group, found)| {
+    let summary = parts.iter().map(|(part, found)| {
         let need = found.need;
         let fitting = found.fitting;
         format!(
             "{}{}: need {need}, found {fitting}",
-            group.pool,
-            group.zone_suffix()
+            part.id,
+            zone_suffix(part)
         )
     });
     Check::new(NAME, summary.collect::<Vec<_>>().join("; "), problems)
-}
-
-impl ZoneGroup {
-    fn zone_suffix(&self) -> String {
-        let zone = self.spec.azs.first();
-        zone.map_or_else(String::new, |zone| format!(" in zone {zone}"))
-    }
-
-    fn check_capacity(&self, found: &PoolCapacity, inventory: &MaasInventory) -> Option<Problem> {
-        check_pool_capacity(
-            (&self.pool, &self.zone_suffix()),
-            &self.spec,
-            found,
-            inventory,
-            &self.path,
-        )
-    }
 }

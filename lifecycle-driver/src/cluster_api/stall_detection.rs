@@ -52,6 +52,11 @@ impl Stall {
         }
     }
 
+    pub(super) fn caused_by(cluster: &str, cause: &Problem) -> Self {
+        let subject = format!("cluster \"{cluster}\"");
+        Self::new(subject, &cause.message, cause.hint.clone())
+    }
+
     fn starting_at(mut self, since_ms: Option<Millis>) -> Self {
         self.since_ms = since_ms;
         self

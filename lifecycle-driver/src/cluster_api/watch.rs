@@ -13,12 +13,16 @@ use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, Supervisor, reconcile, without_timeout,
 };
 use crate::releases::{ReleaseRecord, ReleaseTracker};
+use crate::status::bmc::find_unreachable_bmc;
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::{ObservedMachine, Status, cluster_timeout_error};
-use crate::{Operation, Resource};
+use crate::{ObservedNode, Operation, Problem, Resource};
 
 /// A stall is reported again when its age has doubled and is at least this long.
 const MIN_REPEAT_AGE_MS: Millis = 10 * 60_000;
+
+/// While a node is leaving, its machine's BMC is queried at this interval.
+const BMC_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
 
 /// Consecutive polls with a fatal stall that fail an operation. Controllers need time to react to a fix.
 const FATAL_STALL_POLLS: u32 = 3;
@@ -61,6 +65,8 @@ pub(super) struct ClusterWatcher<'a> {
     pub(super) releases: ReleaseTracker,
     oldest_stall: Option<Stall>,
     fatal_polls: u32,
+    /// When the BMCs were last queried or no node was leaving, and what the query has found.
+    bmc_check: (Millis, Option<Problem>),
     allocations: AllocationTracker,
     started_ms: Millis,
     failures: MachineFailures,
@@ -86,6 +92,7 @@ impl<'a> ClusterWatcher<'a> {
             releases,
             oldest_stall: None,
             fatal_polls: 0,
+            bmc_check: (ctx.now_ms(), None),
             allocations: AllocationTracker::new(&last),
             started_ms: ctx.now_ms(),
             failures: MachineFailures::new(Some(&ctx.maas), DEPLOYMENT_RETRY_NOTE),
@@ -105,7 +112,8 @@ impl<'a> ClusterWatcher<'a> {
             .track_allocations(&status, machine_as_created_resource, report);
         self.last = status;
         self.observed.clone_from(&observed);
-        let stalls = find_rollout_stalls(&observed);
+        let mut stalls = Vec::from_iter(self.find_bmc_stall().await);
+        stalls.extend(find_rollout_stalls(&observed));
         for stall in stalls_due_for_warning(&mut self.reported, &stalls, observed.at_ms) {
             report.warn(stall.to_warning(observed.at_ms));
         }
@@ -119,6 +127,18 @@ impl<'a> ClusterWatcher<'a> {
         }
         self.oldest_stall = stalls.into_iter().next();
         Ok(observed)
+    }
+
+    /// The provider retries a release that MAAS rejects without reporting why.
+    async fn find_bmc_stall(&mut self) -> Option<Stall> {
+        let now_ms = self.ctx.now_ms();
+        if !self.last.nodes.iter().any(ObservedNode::is_deleting) {
+            self.bmc_check = (now_ms, None);
+        } else if now_ms - self.bmc_check.0 >= BMC_CHECK_INTERVAL_MS {
+            let found = Box::pin(find_unreachable_bmc(&self.ctx.maas, &self.last)).await;
+            self.bmc_check = (now_ms, found);
+        }
+        Some(Stall::caused_by(self.name, self.bmc_check.1.as_ref()?))
     }
 
     /// Returns whether the next polls may confirm a stall that ends the operation.

@@ -1,5 +1,6 @@
 //! Status snapshots of a cluster or machine pools, the events between two snapshots, and progress estimates.
 
+pub(crate) mod bmc;
 pub(crate) mod canary;
 pub(crate) mod created_resources;
 pub(crate) mod dead_nodes;

@@ -172,10 +172,14 @@ fn to_planner_node(
 
     if observed.ready {
         // Only the time of creation is reported. The pause after a node starts when its deployment has ended.
-        let pauses = pool.is_some_and(|pool| pool.node_repave_interval_s > 0);
+        let pause_ms = pool.map_or(0, |pool| ms_of(pool.node_repave_interval_s));
         let usual_ms = ms_of(timings.deploy.p50_s.saturating_add(timings.join.p50_s));
-        let ended_ms = (node.created_ms + usual_ms).min(status.at_ms);
-        node.joined_ms = Some(if pauses { ended_ms } else { node.created_ms });
+        node.joined_ms = Some(match observed.created_ms {
+            Some(created_ms) if pause_ms > 0 => (created_ms + usual_ms).min(status.at_ms),
+            Some(created_ms) => created_ms,
+            // Few nodes are younger than the pause.
+            None => status.at_ms - pause_ms,
+        });
         node.ready_since_ms = Some(node.created_ms);
     }
 

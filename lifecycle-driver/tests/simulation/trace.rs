@@ -87,6 +87,11 @@ impl Trace {
         i64::try_from(self.started.elapsed().as_millis()).unwrap()
     }
 
+    pub(crate) fn has_logged(&self, text: &str) -> bool {
+        let outcome = self.outcome.lock().unwrap();
+        outcome.log.iter().any(|line| line.contains(text))
+    }
+
     pub(crate) fn log(&self, message: impl Display) {
         let mut message = without_operation_numbers(&message.to_string());
         if let Some(folder) = self.folder.get() {

@@ -4,6 +4,7 @@
 //! names a node or machine only if that is predictable. It cannot predict which machine MAAS allocates, or which
 //! workers a scale-down removes. For an engine-managed cluster, it allocates the smallest matching machine by ID.
 mod deployments;
+mod member_zones;
 mod members;
 
 use core::cmp::Reverse;
@@ -17,13 +18,15 @@ use crate::prelude::*;
 use crate::{
     Action, ClusterObs, ClusterSpec, Code, Decision, DeployMode, Erase, Finding, Id, Machine,
     MachineStatus, Maintenance, ManagedBy, Millis, Node, Plan, Planner, PoolSpec, PoolStatus,
-    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key, ms_of,
+    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key, duration_text,
+    ms_of,
 };
 
 use self::deployments::Deployment;
+use self::member_zones::MemberZones;
 use self::members::{Member, Members, Phase};
 use super::figures::{PreviewStatistics, would_wait_warning};
-use super::{IsCancelled, Pace, too_many_steps_finding, unapproved_change_warning};
+use super::{IsCancelled, Pace, Spares, too_many_steps_finding, unapproved_change_warning};
 
 /// A node that is overdue still takes this long.
 const MIN_CREATION_LEFT_MS: Millis = 60_000;
@@ -47,6 +50,10 @@ struct Pool {
 
     /// Number of nodes that are waiting for a matching machine.
     waiting: u32,
+    /// `None` unless each new node is bound to a zone.
+    zones: Option<MemberZones>,
+    /// When the last of the outdated nodes that were drained while resting would have become available.
+    cut_rest_ms: Option<Millis>,
 }
 
 struct Cluster {
@@ -124,7 +131,7 @@ impl Pool {
         world: &World,
         cluster: &ClusterSpec,
         deployment: Deployment<'_>,
-        times: NodeStepDurations,
+        (times, spares): (NodeStepDurations, Spares),
     ) -> Self {
         let spec = deployment.spec;
         let revision = approved_target(cluster, &spec).map(|target| target.revision.to_owned());
@@ -137,14 +144,18 @@ impl Pool {
 
         let mut nodes = Members::default();
         for (mut member, node) in members.into_iter().zip(&deployment.nodes) {
-            if has_old && !member.is_old && member.phase == Phase::Ready {
+            if has_old && member.phase == Phase::Ready {
                 let joined_ms = node.joined_ms.unwrap_or(node.created_ms);
                 member.phase = phase_after_joining(&spec, joined_ms, world.now_ms);
             }
             nodes.push(member);
         }
         let control_plane = cluster.control_plane.as_ref();
+        let is_zoned =
+            spares == Spares::InOwnZone && spec.binds_members_to_zones(cluster.managed_by);
         Self {
+            zones: is_zoned.then(|| MemberZones::new(cluster.managed_by == ManagedBy::Palette)),
+            cut_rest_ms: None,
             had: nodes.count(|_| true),
             is_updated: nodes.count(|node| node.is_old) > 0,
             next_free: 0,
@@ -162,8 +173,11 @@ impl Pool {
         self.nodes.count(is_meant)
     }
 
-    fn take_machine(&mut self, free: &mut [Option<Machine>]) -> Option<Machine> {
-        let mut candidates = free.iter_mut().skip(self.next_free);
+    fn take_machine(&mut self, machines: &mut UnusedMachines) -> Option<Machine> {
+        if let Some(zones) = &mut self.zones {
+            return zones.take_machine(&self.spec, &self.nodes, machines);
+        }
+        let mut candidates = machines.free.iter_mut().skip(self.next_free);
         candidates.find_map(|machine| {
             self.next_free += 1;
             machine.take_if(|machine| machine.fits(&self.spec))
@@ -309,7 +323,7 @@ fn creation_end_ms(created_ms: Millis, now_ms: Millis, times: NodeStepDurations)
     now_ms.saturating_add(left_ms)
 }
 
-/// Returns the phase of a new node that has joined a pool with outdated nodes.
+/// Returns the phase of a Ready node in a pool with outdated nodes.
 fn phase_after_joining(pool: &PoolSpec, joined_ms: Millis, now_ms: Millis) -> Phase {
     let rested_ms = joined_ms.saturating_add(ms_of(pool.node_repave_interval_s));
     if pool.node_repave_interval_s > 0 && rested_ms > now_ms {
@@ -334,7 +348,7 @@ impl Cluster {
         world: &World,
         spec: &ClusterSpec,
         before: &[ClusterSpec],
-        times: NodeStepDurations,
+        assumptions: (NodeStepDurations, Spares),
     ) -> Self {
         let pools = deployments::group_into_deployments(
             world,
@@ -346,7 +360,7 @@ impl Cluster {
         let pools = pools.into_iter();
         Self {
             pools: pools
-                .map(|pool| Pool::new(world, spec, pool, times))
+                .map(|pool| Pool::new(world, spec, pool, assumptions))
                 .collect(),
             max_pools_rolling: (spec.managed_by == ManagedBy::Palette)
                 .then(|| to_usize(world.policy.max_pools_rolling.max(1))),
@@ -461,7 +475,7 @@ impl Cluster {
         &mut self,
         now_ms: Millis,
         times: NodeStepDurations,
-        free: &mut [Option<Machine>],
+        machines: &mut UnusedMachines,
     ) -> Vec<Action> {
         let mut control_plane = self.pools.iter().filter(|pool| pool.is_control_plane);
         // New workers need an API server. After provisioning, they also wait until the control plane is up to date.
@@ -501,6 +515,9 @@ impl Cluster {
                 let Some(mut node) = pool.nodes.remove(index) else {
                     continue;
                 };
+                if let (true, Phase::Resting(rested_ms)) = (node.is_old, node.phase) {
+                    pool.cut_rest_ms = pool.cut_rest_ms.max(Some(rested_ms));
+                }
                 let deadline_ms = now_ms.saturating_add(times.drain_ms);
                 node.phase = Phase::Draining(deadline_ms);
                 if !pool.is_control_plane && !node.is_old && pool.spec.size > 0 {
@@ -517,7 +534,7 @@ impl Cluster {
 
             pool.waiting = missing;
             for _ in 0..missing {
-                let Some(machine) = pool.take_machine(free) else {
+                let Some(machine) = pool.take_machine(machines) else {
                     break;
                 };
                 pool.waiting -= 1;
@@ -684,7 +701,10 @@ impl Cluster {
             let mut nodes = pool.nodes.unready_nodes().map(|(_, node)| node);
             let mut args = facts! {POOL: name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
-                let needed = if pool.spec.has_deployment_per_zone(self.spec.managed_by) {
+                let zones = pool.zones.as_ref().filter(|zones| !zones.is_inferred);
+                let needed = if let Some(zones) = zones.and_then(MemberZones::name_empty_zones) {
+                    format!("{} more in {zones}", pool.waiting)
+                } else if pool.spec.has_deployment_per_zone(self.spec.managed_by) {
                     format!("{} more in zone \"{}\"", pool.waiting, pool.spec.azs[0])
                 } else {
                     format!("{} more", pool.waiting)
@@ -764,6 +784,27 @@ impl Cluster {
         findings.collect()
     }
 
+    /// Warns of the zones in which a control-plane node may wait, and of nodes that go before their successors are ready.
+    fn pool_warnings(&self, start_ms: Millis) -> Vec<Finding> {
+        let mut warnings = Vec::new();
+        for pool in &self.pools {
+            let name = &pool.spec.id;
+            let path = || cluster_pool_key(&self.spec.id, name);
+            let zones = pool.zones.as_ref().filter(|_| pool.waiting == 0);
+            warnings.extend(zones.and_then(|zones| zones.to_warning(path(), name)));
+            warnings.extend(pool.cut_rest_ms.map(|rested_ms| {
+                let message = format!(
+                    "pool \"{name}\" has nodes that are younger than its repave interval, \
+                     which count as unavailable and are removed early"
+                );
+                let wait = duration_text(to_u32(rested_ms.saturating_sub(start_ms) / 1000));
+                let hint = format!("to keep them in service, apply the change in {wait} or later");
+                Finding::new(Code::BelowFloor, path(), message).hint(hint)
+            }));
+        }
+        warnings
+    }
+
     /// Returns a warning for each change that awaits approval.
     fn unapproved_change_warnings(&self) -> impl Iterator<Item = Finding> {
         let waits = |pool: &&Pool| {
@@ -799,6 +840,7 @@ impl Rollout {
         before: &[ClusterSpec],
         subject: Option<&str>,
         pace: Pace,
+        spares: Spares,
     ) -> Self {
         let step_times = &world.policy.timings;
         let ms = |step_times: StepTime| pace.duration_ms(step_times);
@@ -823,10 +865,15 @@ impl Rollout {
         let mut free: Vec<Machine> = free.cloned().collect();
         free.stable_sort_by_key(|machine| (machine.cpu, machine.mem_mib));
 
+        let clusters = specs.map(|spec| Cluster::new(world, spec, before, (times, spares)));
+        let clusters: Vec<Cluster> = clusters.collect();
+        let pools = clusters.iter().flat_map(|cluster| &cluster.pools);
+        for pool in pools.filter(|pool| pool.zones.is_some() && !pool.is_settled()) {
+            member_zones::set_aside(&pool.spec, &mut free);
+        }
+
         Self {
-            clusters: specs
-                .map(|spec| Cluster::new(world, spec, before, times))
-                .collect(),
+            clusters,
             machines: UnusedMachines {
                 initially_free: free.len(),
                 free: free.into_iter().map(Some).collect(),
@@ -886,7 +933,7 @@ impl Rollout {
                 actions.extend(if cluster.is_terminating() {
                     cluster.delete(now_ms.saturating_add(times.release_ms), &mut self.machines)
                 } else {
-                    cluster.reconcile(now_ms, times, &mut self.machines.free)
+                    cluster.reconcile(now_ms, times, &mut self.machines)
                 });
             }
 
@@ -938,6 +985,7 @@ impl Rollout {
         figures.write_into_plan(&mut plan, &self.world, is_halted);
         for cluster in delegated {
             plan.notes.extend(cluster.zone_notes(&plan));
+            plan.risks.extend(cluster.pool_warnings(start_ms));
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }
         if plan.feasible && self.machines.has_reused_a_machine() {

@@ -1,7 +1,6 @@
 //! The `observe` phase: reads a cluster from Palette, and its machines from MAAS. Makes no writes.
 
 pub(crate) mod account_key;
-mod bmc;
 pub(crate) mod cluster;
 pub(crate) mod collections;
 pub(crate) mod etcd;

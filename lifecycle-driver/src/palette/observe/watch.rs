@@ -8,7 +8,6 @@ use palette_client::{Cluster, ClusterHandle, ClusterOverview, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::account_key::check_account_key;
-use super::bmc::find_unreachable_bmc;
 use super::cluster::{fetch_cluster, fetch_repave_time};
 use super::event_feed::EventFeed;
 use super::node_machines::NodeMachines;
@@ -28,6 +27,7 @@ use crate::palette::store::release_record::{RELEASING_LABEL, read_cluster_record
 use crate::reconcile::stall::STALL_AFTER_MS;
 use crate::reconcile::{Awaited, Reporter};
 use crate::releases::ReleaseTracker;
+use crate::status::bmc::find_unreachable_bmc;
 use crate::status::hidden_machines::find_hidden_machines;
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::repairs::add_cluster_repairs;

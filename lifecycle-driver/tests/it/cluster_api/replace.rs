@@ -75,3 +75,22 @@ async fn status_names_an_interrupted_replacement_until_it_is_canceled() {
     let pool = testbed.region().machine_named(&worker).unwrap().pool;
     assert!(!pool.starts_with("palette-maas"), "{pool}");
 }
+
+#[tokio::test]
+async fn wait_for_a_leaving_node_names_its_dead_bmc() {
+    let (management, _kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    let testbed = &management.testbed;
+    testbed.region().lose_power_controller(&worker, true);
+    for ((kind, _), object) in &mut management.objects.lock().unwrap().all {
+        if kind == "Machine" && object["status"]["nodeRef"]["name"] == *worker {
+            object["metadata"]["deletionTimestamp"] = testbed.clock().now().to_string().into();
+        }
+    }
+
+    let driver = management.driver.clone().timeout(Duration::from_secs(1200));
+    let options = ReplaceOptions::new().nodes([&worker]).approve_repave(true);
+    let mut operation = driver.replace("edge", &options);
+    run_until(testbed, &mut operation, Duration::from_secs(3600), || false).await;
+    let error = operation.await.unwrap_err().to_string();
+    assert!(error.contains(&format!("BMC of {worker}")), "{error}");
+}

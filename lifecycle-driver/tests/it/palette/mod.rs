@@ -20,6 +20,7 @@ mod hints;
 mod honored_fields;
 mod lifecycle;
 mod masked_values;
+mod member_zones;
 mod namespaces_and_bindings;
 mod node_pools;
 mod omitted_settings;

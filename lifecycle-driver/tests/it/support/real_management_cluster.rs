@@ -128,6 +128,15 @@ impl RealManagementCluster {
         names.collect()
     }
 
+    /// Makes `part` of a node fail, which is `etcd` or `node`.
+    pub(crate) async fn fail(&self, part: &str, cluster: &str, node: &str) {
+        let arguments = ["fail", part, cluster, node].map(str::to_owned);
+        let failed = tokio::task::spawn_blocking(move || {
+            stdout_text(&run_script(&arguments.each_ref().map(String::as_str)))
+        });
+        failed.await.unwrap();
+    }
+
     /// Stops a controller, and starts it again after `pause` seconds.
     pub(crate) async fn restart(&self, controller: &str, pause: &str) {
         let (controller, pause) = (controller.to_owned(), pause.to_owned());

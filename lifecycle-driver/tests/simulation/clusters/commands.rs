@@ -379,16 +379,10 @@ impl Session {
                 Ok(())
             }
             Command::Replace(replace) => {
-                let mut options = ReplaceOptions::new().approve_repave(true);
-                options.keep_out = replace.keep_out.then(|| "a fan is noisy".to_owned());
-                let mut nodes = driver.nodes(CLUSTER).await?;
-                nodes.retain(|it| !it.name.is_empty());
-                match replace.node.filter(|_| !nodes.is_empty()) {
-                    Some(index) => options.nodes.push(nodes[index % nodes.len()].name.clone()),
-                    None => options.pool = Some(cluster.workers[0].name.clone()),
-                }
-
-                self.replace(options).await
+                let nodes = driver.nodes(CLUSTER).await?.into_iter();
+                let names = Vec::from_iter(nodes.map(|it| it.name).filter(|it| !it.is_empty()));
+                self.replace(replace.to_options(&names, &cluster.workers[0].name))
+                    .await
             }
             Command::ResumeReplacement => {
                 let options = self.lab.unfinished_exclusions.lock().unwrap().pop();

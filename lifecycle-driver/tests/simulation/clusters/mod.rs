@@ -4,6 +4,7 @@ mod checker;
 mod commands;
 mod convergence;
 mod documents;
+mod interrupted_replacements;
 mod lab;
 mod other_people;
 mod own_settings;

@@ -1,5 +1,6 @@
 //! The start states and steps of histories with a Palette cluster. A number selects a node, and wraps around.
 
+use lifecycle_driver::ReplaceOptions;
 use proptest::prelude::*;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -100,6 +101,17 @@ pub(crate) struct Replace {
 }
 
 impl Replace {
+    /// `nodes` are the names of the cluster's nodes.
+    pub(super) fn to_options(self, nodes: &[String], pool: &str) -> ReplaceOptions {
+        let mut options = ReplaceOptions::new().approve_repave(true);
+        options.keep_out = self.keep_out.then(|| "a fan is noisy".to_owned());
+        match self.node.filter(|_| !nodes.is_empty()) {
+            Some(index) => options.nodes.push(nodes[index % nodes.len()].clone()),
+            None => options.pool = Some(pool.to_owned()),
+        }
+        options
+    }
+
     const ALL: [Self; 4] = [
         Self {
             node: None,

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::spec::VIRTUAL_DISK_GB;
 use lifecycle_core::{
-    Action, Condition, ConditionCode, Decision, DeployMode, Erase, PoolSpec, RecordField, Strategy,
-    Verb,
+    Action, Condition, ConditionCode, Decision, DeployMode, Erase, PoolRole, PoolSpec, RecordField,
+    Strategy, Verb,
 };
 
 use super::health_check::HealthCheck;
@@ -112,6 +112,21 @@ impl Pool<'_> {
             |node: &Node| node.has_joined() && !node.is_being_removed() && !self.is_outdated(node);
         self.count_nodes(|_| true) == self.spec.size
             && self.nodes.iter().all(|node| is_settled(node))
+    }
+
+    /// Returns the pool's constraints for its next node. A control-plane node is bound to a zone with the fewest up-to-date
+    /// nodes, then the fewest nodes. Cluster API breaks a tie at random, and the simulator in favor of progress.
+    fn next_constraints(&self) -> PoolSpec {
+        let mut spec = self.spec.clone();
+        if spec.role == PoolRole::ControlPlane {
+            let load = |zone: &String| {
+                let up_to_date = self.count_nodes(|it| it.zone == *zone && !self.is_outdated(it));
+                (up_to_date, self.count_nodes(|it| it.zone == *zone))
+            };
+            let least = spec.azs.iter().map(load).min();
+            spec.azs.retain(|zone| Some(load(zone)) == least);
+        }
+        spec
     }
 
     /// Returns the `maxSurge` and `maxUnavailable` of the pool's rolling update.
@@ -455,18 +470,18 @@ impl<'s> Controllers<'s> {
             *zones.entry(&node.zone).or_default() += 1;
         }
 
+        let spec = pool.next_constraints();
         for number in (last + 1..).take(usize::try_from(count).unwrap_or(usize::MAX)) {
             let node = format!("{id}-{number}");
             if pool.spec.reservation.is_some() {
                 if !self.try_compose_vm(cluster, pool, &node) {
-                    return self.report_shortage(cluster, id);
+                    return self.report_shortage(cluster, &spec);
                 }
                 continue;
             }
 
             let candidates = self.free.iter().enumerate();
-            let candidates =
-                candidates.filter(|(_, machine)| meets_constraints(machine, &pool.spec));
+            let candidates = candidates.filter(|(_, machine)| meets_constraints(machine, &spec));
             let spread = |machine: &MachineSummary| zones.get(machine.zone.as_str()).copied();
             // Any candidate may be allocated. Machines that failed before come last, so that the cluster makes
             // progress.
@@ -474,7 +489,7 @@ impl<'s> Controllers<'s> {
                 (self.state.count_deploy_failures(machine), spread(machine))
             };
             let Some((at, _)) = candidates.min_by_key(|(_, machine)| order(machine)) else {
-                return self.report_shortage(cluster, id);
+                return self.report_shortage(cluster, &spec);
             };
 
             let machine = self.free.remove(at);
@@ -488,17 +503,18 @@ impl<'s> Controllers<'s> {
         }
     }
 
-    fn report_shortage(&mut self, cluster: &Cluster, pool: &str) {
+    fn report_shortage(&mut self, cluster: &Cluster, pool: &PoolSpec) {
         let status = self.decision.status.clusters.entry(cluster.uid.clone());
-        let args = std::iter::once(("pool".to_owned(), pool.into())).collect();
-        let condition = Condition::new(ConditionCode::CapacityShort, args);
+        let args = [("pool", &pool.id), ("zones", &pool.azs.join(" or "))];
+        let args = args.map(|(name, value)| (name.to_owned(), value.as_str().into()));
+        let condition = Condition::new(ConditionCode::CapacityShort, args.into_iter().collect());
         status.or_default().conditions.push(condition);
     }
 
     /// Composes a node's VM on the host with the fewest nodes of the pool, then the most free capacity. Returns whether
     /// any host has room.
     fn try_compose_vm(&mut self, cluster: &Cluster, pool: &Pool<'_>, node: &str) -> bool {
-        let spec = &pool.spec;
+        let spec = &pool.next_constraints();
         let cores = u64::from(spec.min_cpu);
         let memory = u64::from(spec.min_mem_mib);
         let disk = u64::from(spec.min_disk_gb.max(VIRTUAL_DISK_GB)) * 1_000_000_000;

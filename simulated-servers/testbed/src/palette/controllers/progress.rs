@@ -14,14 +14,16 @@ fn machine_shortages(cluster: &Cluster, decision: &Decision) -> Vec<(bool, Strin
     let pools = short.filter_map(|condition| {
         let name = condition.args.get("pool")?.to_string();
         let is_selected = |pool: &&Pool| pool.name == name.trim_matches('"');
-        cluster.pools.iter().find(is_selected)
+        let zones = condition.args.get("zones").map(ToString::to_string);
+        Some((cluster.pools.iter().find(is_selected)?, zones))
     });
     pools
-        .map(|pool| {
+        .map(|(pool, zones)| {
             let wanted = pool.to_pool_spec(cluster);
-            let zones = match wanted.azs.as_slice() {
-                [] => "any zone".to_owned(),
-                zones => format!("zone {}", zones.join(" or ")),
+            let zones = zones.unwrap_or_else(|| wanted.azs.join(" or "));
+            let zones = match zones.trim_matches('"') {
+                "" => "any zone".to_owned(),
+                zones => format!("zone {zones}"),
             };
             let tag = wanted.tags.last().map(|tag| format!(", tag {tag}"));
             let message = format!(

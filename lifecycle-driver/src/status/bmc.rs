@@ -15,7 +15,7 @@ const MAX_QUERIES: usize = 5;
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Queries the BMCs of the leaving nodes whose machines are still Deployed.
-pub(super) async fn find_unreachable_bmc(maas: &Client, status: &Status) -> Option<Problem> {
+pub(crate) async fn find_unreachable_bmc(maas: &Client, status: &Status) -> Option<Problem> {
     let is_leaving = |machine: &&ObservedMachine| {
         let mut leaving = status.nodes.iter().filter(|node| node.is_deleting());
         machine.status == MachineStatus::Deployed
