@@ -8,7 +8,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, deadline, message};
 use serde_json::json;
 
 use super::context::Context;
-use super::describe::export_document_and_warnings;
+use super::describe::{export_document_and_warnings, read_kubeconfig};
 use super::holds::PAUSED;
 use super::machine_maintenance::read_protections;
 use super::object::{CLUSTER, Object, is_control_plane};
@@ -21,9 +21,10 @@ use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::replacement::back_end::{
     ClusterFacts, ClusterNodes, Environment, Health, PoolFacts, Rollout,
 };
+use crate::replacement::etcd_pods::read_etcd_pods;
 use crate::replacement::progress::{FINISHED_RECORD_STAYS, Replacements};
 use crate::replacement::record::{Record, annotation_name, read_annotations};
-use crate::replacement::{preview_replacement, replace_nodes};
+use crate::replacement::{is_concerned, preview_replacement, replace_nodes};
 use crate::{
     ClusterPreview, ObservedNode, Operation, Problem, ReplaceOptions, ReplacedNodes, Status,
 };
@@ -179,6 +180,12 @@ impl ClusterWatcher<'_> {
         warnings
     }
 
+    /// Cluster API does not watch pods, so a condition can miss a crash until the next resync, 10 minutes later.
+    async fn read_etcd_pods(&self) -> Result<BTreeMap<String, bool>, Error> {
+        let kubeconfig = read_kubeconfig(self.ctx, self.name).await?;
+        read_etcd_pods(self.name, kubeconfig.expose()).await
+    }
+
     fn living_cluster(&self) -> Result<&Object, Error> {
         let cluster = self.observed.cluster.as_ref();
         cluster
@@ -191,7 +198,7 @@ impl ClusterWatcher<'_> {
 impl ClusterNodes for ClusterWatcher<'_> {
     async fn observe(
         &mut self,
-        _: &ReplaceOptions,
+        options: &ReplaceOptions,
         report: Option<&Reporter>,
     ) -> Result<ClusterFacts, Error> {
         if let Some(report) = report {
@@ -199,17 +206,32 @@ impl ClusterNodes for ClusterWatcher<'_> {
         }
 
         let (observed, cluster) = (&self.observed, self.living_cluster()?);
-        let members = observed
-            .machines
-            .iter()
-            .map(|machine| (machine.uid().to_owned(), judge_member(machine)));
+        let (pools, records) = (list_pools(observed), observed.replacements().records);
+        let members = observed.machines.iter();
+        let mut members: BTreeMap<_, _> = members
+            .map(|machine| (machine.uid().to_owned(), judge_member(machine)))
+            .collect();
+
+        let nodes = self.last.nodes.iter();
+        let nodes = nodes.filter(|it| pools.get(&it.pool).is_some_and(|it| it.is_control_plane));
+        let nodes: Vec<_> = nodes.collect();
+        if nodes.iter().any(|it| is_concerned(options, &records, it)) {
+            let pods = Box::pin(self.read_etcd_pods()).await.unwrap_or_default();
+            for node in nodes {
+                let has_crashed = pods.get(&node.name.to_lowercase()) == Some(&false);
+                if has_crashed && members.get(&node.uid) == Some(&Health::Healthy) {
+                    members.insert(node.uid.clone(), Health::Dead);
+                }
+            }
+        }
+
         Ok(ClusterFacts {
             uid: cluster.uid().to_owned(),
             status: self.last.clone(),
-            pools: list_pools(observed),
-            members: members.collect(),
+            pools,
+            members,
             etcd_unverified: None,
-            records: observed.replacements().records,
+            records,
             blocker: find_blocker(observed, cluster),
             held_nodes: list_held_nodes(observed),
             rollout: if observed.outdated_nodes().is_empty() {
@@ -269,40 +291,19 @@ mod tests {
 
     #[test]
     fn member_is_dead_only_with_evidence_about_that_member() {
-        let observed = snapshot!("created");
-        let mut machines = observed.machines.iter();
-        let member = machines
-            .find(|machine| machine.condition("EtcdMemberHealthy").is_some())
-            .unwrap();
-        assert_eq!(judge_member(member), Health::Healthy);
-
-        // From Cluster API's source, `workload_cluster_conditions.go`. No recording has a faulty member yet.
-        let (ready, silent) = (("True", "NodeReady"), ("Unknown", "NodeReadyUnknown"));
-        let (running, unseen) = (("True", "Running"), ("Unknown", "InspectionFailed"));
-        for (etcd, pod, node, expected) in [
-            ("True", running, ready, Health::Healthy),
-            ("False", running, ready, Health::Dead),
-            ("True", ("False", "Failed"), ready, Health::Dead),
-            ("True", unseen, silent, Health::Dead),
-            ("Unknown", unseen, silent, Health::Dead),
-            ("True", ("False", "Provisioning"), ready, Health::Unknown),
-            ("True", unseen, ready, Health::Unknown),
-            (
-                "Unknown",
-                unseen,
-                ("Unknown", "ConnectionDown"),
-                Health::Unknown,
-            ),
-            ("Unknown", running, ready, Health::Unknown),
-            ("True", running, ("False", "NodeNotReady"), Health::Unknown),
+        use Health::{Dead, Healthy, Unknown};
+        for (observed, expected) in [
+            (snapshot!("created"), &[Healthy][..]),
+            (snapshot!("upgrading"), &[Healthy, Unknown]),
+            (snapshot!("etcd-crashed"), &[Healthy, Healthy, Dead]),
+            (snapshot!("member-unreachable"), &[Healthy, Healthy, Dead]),
+            (snapshot!("api-server-unreachable"), &[Unknown; 3]),
         ] {
-            let mut member = member.clone();
-            member.0["status"]["conditions"] = json!([
-                {"type": "EtcdMemberHealthy", "status": etcd},
-                {"type": "EtcdPodHealthy", "status": pod.0, "reason": pod.1},
-                {"type": "NodeReady", "status": node.0, "reason": node.1},
-            ]);
-            assert_eq!(judge_member(&member), expected, "{etcd} {pod:?} {node:?}");
+            let mut members = Vec::from_iter(&observed.machines);
+            members.retain(|machine| machine.condition("EtcdMemberHealthy").is_some());
+            members.sort_by_key(|machine| machine.created_ms());
+            let judged = Vec::from_iter(members.into_iter().map(judge_member));
+            assert_eq!(judged, expected);
         }
     }
 }

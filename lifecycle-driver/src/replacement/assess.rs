@@ -290,11 +290,7 @@ impl<'a> Request<'a> {
         let mut working = nodes.iter().filter(|node| facts.is_working(node));
         let busy = working.find_map(|node| {
             let size = facts.pools.get(&node.pool).map_or(0, |pool| pool.min_size);
-            let is_in_place = |it: &ObservedNode| {
-                it.has_joined() || (self.record.selects(it) && !it.is_deleting())
-            };
-            let pool = || facts.status.pool(&node.pool);
-            let is_complete = count(pool()) >= size && pool().all(is_in_place);
+            let is_complete = self.record.is_pool_at_rest(&facts.status, &node.pool, size);
             let reason = match (facts.is_rolling_out(self.record), is_complete) {
                 (true, _) => "an update is replacing the cluster's nodes".to_owned(),
                 (_, false) => format!("pool \"{}\" is adding or removing a node", node.pool),

@@ -114,6 +114,13 @@ impl Record {
         pool.size.min(limit).saturating_sub(count(in_place))
     }
 
+    /// Whether a pool has at least `size` nodes, and neither adds nor removes one.
+    pub(super) fn is_pool_at_rest(&self, status: &Status, name: &str, size: u32) -> bool {
+        let is_in_place =
+            |node: &ObservedNode| node.has_joined() || (self.selects(node) && !node.is_deleting());
+        count(status.pool(name)) >= size && status.pool(name).all(is_in_place)
+    }
+
     /// Returns the command that resumes the replacement.
     pub(super) fn suggest_repetition(&self, cluster: &str) -> Suggestion {
         let mut words = vec!["replace", cluster];

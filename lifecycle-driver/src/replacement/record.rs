@@ -85,7 +85,7 @@ impl Record {
         serde_json::to_string(self).unwrap_or_default()
     }
 
-    pub(crate) fn has_pool(&self, name: &str) -> bool {
+    pub(super) fn has_pool(&self, name: &str) -> bool {
         self.pools.contains_key(name)
     }
 

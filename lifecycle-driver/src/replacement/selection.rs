@@ -11,7 +11,7 @@ use super::keep_out::Exclusion;
 use super::order::order_nodes;
 use super::progress::Autoscaler;
 use super::record::{
-    Record, RecordedNode, RecordedPool, StoredRecord, hash_uid, request_key, short_name,
+    Record, RecordedNode, RecordedPool, Records, StoredRecord, hash_uid, request_key, short_name,
 };
 use crate::ObservedNode;
 use crate::gate::Target;
@@ -79,7 +79,17 @@ pub(super) fn is_named(node: &ObservedNode, name: &str) -> bool {
     node.name == short_name(name) || node.system_id.as_deref() == Some(name)
 }
 
-pub(crate) fn is_selected(options: &ReplaceOptions, node: &ObservedNode) -> bool {
+/// Whether a request may remove this node, or another of its pool that a record has.
+pub(crate) fn is_concerned(
+    options: &ReplaceOptions,
+    records: &Records,
+    node: &ObservedNode,
+) -> bool {
+    let mut records = records.values().filter_map(|it| it.as_record());
+    !options.cancel && (is_selected(options, node) || records.any(|it| it.has_pool(&node.pool)))
+}
+
+fn is_selected(options: &ReplaceOptions, node: &ObservedNode) -> bool {
     let is_in_pool = options.pool.as_ref() == Some(&node.pool);
     !node.name.is_empty() && (is_in_pool || options.nodes.iter().any(|it| is_named(node, it)))
 }

@@ -12,7 +12,6 @@ use crate::palette::context::Context;
 use crate::palette::execute::rollout_record::settle_record;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
-use crate::palette::observe::etcd::read_etcd_pods;
 use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::awaited::Expectation;
@@ -24,8 +23,9 @@ use crate::problem::none_if_not_found;
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::remaining::{WorkKind, of_kind};
 use crate::replacement::back_end::{ClusterFacts, ClusterNodes, Environment, Health, Rollout};
+use crate::replacement::etcd_pods::read_etcd_pods;
 use crate::replacement::record::Record;
-use crate::replacement::{is_selected, preview_replacement, replace_nodes};
+use crate::replacement::{is_concerned, preview_replacement, replace_nodes};
 use crate::{
     ClusterPreview, ObservedNode, Operation, Problem, ReplaceOptions, ReplacedNodes, Status,
 };
@@ -165,19 +165,14 @@ impl ClusterNodes for PaletteNodes<'_> {
         let is_member =
             |node: &&ObservedNode| pools.get(&node.pool).is_some_and(|it| it.is_control_plane);
         let members = || status.nodes.iter().filter(is_member);
-        let is_concerned = |node: &ObservedNode| {
-            let mut records = records.values().filter_map(|it| it.as_record());
-            is_selected(options, node) || records.any(|record| record.has_pool(&node.pool))
-        };
 
         let (mut pods, mut etcd_unverified) = (None, None);
-        if !options.cancel && members().any(is_concerned) {
-            match Box::pin(read_etcd_pods(
-                &self.watch.cluster_handle(),
-                &self.stored.name,
-            ))
-            .await
-            {
+        if members().any(|node| is_concerned(options, &records, node)) {
+            let read = async {
+                let kubeconfig = self.watch.cluster_handle().admin_kubeconfig().await?;
+                read_etcd_pods(&self.stored.name, kubeconfig.expose()).await
+            };
+            match Box::pin(read).await {
                 Ok(read) => pods = Some(read),
                 Err(error) => etcd_unverified = Some(error.message().to_owned()),
             }

@@ -3,7 +3,6 @@
 pub(crate) mod account_key;
 pub(crate) mod cluster;
 pub(crate) mod collections;
-pub(crate) mod etcd;
 pub(crate) mod event_feed;
 pub(crate) mod inventory;
 pub(crate) mod machine_claims;

@@ -163,6 +163,11 @@ impl Run<'_> {
                 .report_progress(&mut reported, (percent, done, total));
             let Some(node) = next else { break };
 
+            if Box::pin(self.wait_for_resize(node, &facts)).await? {
+                facts = self.observe().await?;
+                continue;
+            }
+
             let pause_ms = find_pause_ms(self.env, &self.record, &facts, node);
             if pause_ms == 0 || due.as_ref() == Some(&node.uid) {
                 Box::pin(self.remove_node(node, &facts)).await?;

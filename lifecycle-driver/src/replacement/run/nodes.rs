@@ -11,6 +11,7 @@ use crate::replacement::deletion::{
     LEAVE_WITHIN_MS, has_begun_to_leave, is_refusal, machine_stays_error, node_stays_error,
 };
 use crate::replacement::keep_out::Exclusion;
+use crate::status::count;
 use crate::warning_codes::{NOT_VERIFIED, RELEASE_UNVERIFIED};
 use crate::{ObservedNode, Problem, Status};
 
@@ -34,6 +35,7 @@ impl Run<'_> {
         let Some(permit) = self.admit_node(&node.uid).await? else {
             return Ok(());
         };
+        self.record_growth(&node.pool, &facts.status).await?;
         let exclusion = self.park_machine(&node.uid).await?;
         if !node.is_deleting() {
             self.delete_node(node, exclusion.as_ref(), permit).await?;
@@ -47,6 +49,17 @@ impl Run<'_> {
             Some(exclusion) => self.finish_exclusion(&exclusion, permit).await,
             None => Ok(()),
         }
+    }
+
+    /// Raises the recorded size of a pool that has grown, so that no added node is taken for the next successor.
+    async fn record_growth(&mut self, name: &str, status: &Status) -> Result<(), Error> {
+        let size = count(status.pool(name));
+        let is_at_rest = self.record.is_pool_at_rest(status, name, size);
+        match self.record.pools.get_mut(name) {
+            Some(pool) if is_at_rest && pool.size < size => pool.size = size,
+            _ => return Ok(()),
+        }
+        self.save_record().await
     }
 
     /// Sends the deletion, and waits until the node has begun to leave. Otherwise returns its machine to its resource pool.

@@ -1,4 +1,4 @@
-//! The waits between two nodes: for a successor, and for the pool's repave interval.
+//! The waits between two nodes: for a successor, for a resize, and for the pool's repave interval.
 
 use std::ops::ControlFlow;
 
@@ -65,6 +65,31 @@ impl Run<'_> {
             self.shrunk_pools.insert(pool.to_owned());
         }
         Ok(facts)
+    }
+
+    /// Keeps a working node while a user or the autoscaler resizes its pool. Returns whether it has waited.
+    pub(super) async fn wait_for_resize(
+        &self,
+        node: &ObservedNode,
+        facts: &ClusterFacts,
+    ) -> Result<bool, Error> {
+        let pool = &*node.pool;
+        let size = facts.pools.get(pool).map_or(0, |it| it.min_size);
+        let is_at_rest = |status: &Status| self.record.is_pool_at_rest(status, pool, size);
+        let is_refused = facts.blocker.is_some() || facts.is_rolling_out(&self.record);
+        if is_refused || !facts.is_working(node) || is_at_rest(&facts.status) {
+            return Ok(false);
+        }
+        self.check_successor_can_join(facts, pool, size)?;
+
+        let started_ms = self.report.now_ms();
+        let has_ended = |status: &Status| {
+            let is_due = self.report.now_ms() - started_ms >= RECHECK_AFTER_MS;
+            (is_due || is_at_rest(status) || self.has_node_changed(&facts.status, status))
+                .then_some(true)
+        };
+        let line = format!("{pool} (pool): waiting until it has added or removed its other nodes");
+        self.wait(&line, Some((pool, size)), has_ended).await
     }
 
     /// Returns whether the time has passed. Otherwise a recorded node has changed, and may have to go first.

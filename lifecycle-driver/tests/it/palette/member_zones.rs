@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use lifecycle_driver::ApplyOptions;
 use sdk_transport::ErrorKind;
 use serde_json::json;
 
@@ -11,6 +12,10 @@ use crate::support::simulated_time::testbed_builder;
 
 const ZONES: [&str; 3] = ["default", "zone-a", "zone-b"];
 const HOUR: Duration = Duration::from_secs(3600);
+
+fn approved() -> ApplyOptions {
+    ApplyOptions::new().approve_repave(true)
+}
 
 async fn start_in_three_zones() -> ProfilesFixture {
     let mut lab = ProfilesFixture::start_with(testbed_builder().machines(100)).await;
@@ -32,8 +37,8 @@ async fn zones_of_members(lab: &ProfilesFixture) -> Vec<String> {
 #[tokio::test(start_paused = true)]
 async fn upgrade_ends_with_one_member_in_each_zone() {
     let lab = start_in_three_zones().await;
-    assert!(!lab.plan().await.to_string().contains("bound to one zone"));
-    lab.apply().await.unwrap();
+    assert!(!lab.plan().await.contains("bound to one zone"));
+    lab.apply_with(approved()).await.unwrap();
     assert_eq!(zones_of_members(&lab).await, ZONES);
 }
 
@@ -48,7 +53,7 @@ async fn upgrade_waits_in_the_zone_that_its_plan_names() {
     assert_contains(lab.plan().await, &["will probably wait", "zone \"zone-b\""]);
 
     lab.driver = lab.driver.clone().timeout(HOUR * 4);
-    let error = lab.apply().await.unwrap_err();
+    let error = lab.apply_with(approved()).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
     assert_eq!(zones_of_members(&lab).await, ZONES);
 }
@@ -66,10 +71,10 @@ async fn planned_minimum_holds_for_nodes_of_any_age() {
         lab.fields["workers"][0]["machines"]["min_cpu"] = json!(3);
         let preview = lab.driver.preview(&lab.document()).await.unwrap();
         assert_eq!(preview.plan.min_available["shop/workers"], min_available);
-        let options = lifecycle_driver::ApplyOptions::new().approve_repave(true);
-        let (result, events) = run_with_events(lab.driver.apply(&lab.document(), &options)).await;
+        let (result, events) =
+            run_with_events(lab.driver.apply(&lab.document(), &approved())).await;
         result.unwrap();
         let events = format!("{events:?}");
-        assert!(!events.contains("available nodes"), "{events}");
+        assert!(!events.contains("MinAvailable"), "{events}");
     }
 }

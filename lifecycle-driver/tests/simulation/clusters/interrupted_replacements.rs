@@ -49,7 +49,7 @@ struct Truth {
     selected: Vec<(NodeSummary, bool)>,
     /// The number of nodes that their pools had at the first request.
     sizes: BTreeMap<String, usize>,
-    /// The UIDs of the nodes that have been seen dead.
+    /// The UIDs of the nodes that have been seen powered off.
     dead: BTreeSet<String>,
 }
 
@@ -240,9 +240,11 @@ impl Scenario for InterruptedReplacement {
             users.processes.wait(step.then).await;
             users.processes.result().await;
 
+            let region = lab.testbed.region();
+            let is_off = |id: &str| region.machine(id).is_some_and(|it| it.power_state == "off");
             let dead = list_nodes(&lab)
                 .into_iter()
-                .filter(|it| it.has_joined && !it.is_ready);
+                .filter(|it| it.has_joined && is_off(&it.system_id));
             truth.dead.extend(dead.map(|it| it.uid));
             if lab.checker().cluster(Subject::Cluster).is_some() {
                 truth.check_status(&lab).await;

@@ -89,7 +89,10 @@ async fn only_the_faulty_member_is_replaced_with_the_real_controllers() {
         let before = members().await;
         let (faulty, healthy) = (&before[0], &before[1]);
         management.fail(part, "lab-faulty", &faulty.name).await;
-        wait_until_noticed(&management, &faulty.name).await;
+        // Cluster API watches nodes. It would notice the crashed pod only at its next resync.
+        if part == "node" {
+            wait_until_noticed(&management, &faulty.name).await;
+        }
 
         let refused = driver.replace("faulty", &named(&healthy.name)).await;
         let refusal = refused.unwrap_err().to_string();

@@ -1,26 +1,24 @@
-//! Reads the health of etcd from its pods, because Palette shows only the readiness of nodes.
+//! Reads the health of etcd from its pods: Palette shows only the readiness of nodes, and Cluster API notices a crash late.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use palette_client::ClusterHandle;
 use sdk_transport::{Error, ErrorKind};
 
 use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::Pod;
 
-/// A cluster's API server is often unreachable from where Palette is used, so the wait is that of one request.
+/// A cluster's API server is often unreachable from where the driver runs, so the wait is that of one request.
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// kubeadm names a static pod after its component and its node.
 const POD_PREFIX: &str = "etcd-";
 
 /// Returns whether the etcd pod on each node is ready, by the node's name without its domain.
 pub(crate) async fn read_etcd_pods(
-    cluster: &ClusterHandle,
     name: &str,
+    kubeconfig: &str,
 ) -> Result<BTreeMap<String, bool>, Error> {
-    let kubeconfig = cluster.admin_kubeconfig().await?;
-    let server = ApiServer::from_kubeconfig_text(name, kubeconfig.expose())?;
+    let server = ApiServer::from_kubeconfig_text(name, kubeconfig)?;
     let path = "/api/v1/namespaces/kube-system/pods";
     let listed = tokio::time::timeout(TIMEOUT, server.list::<Pod>("kubernetes.pods", path, ""));
     let silent = |_| Error::new(ErrorKind::Timeout, "the API server did not respond");
