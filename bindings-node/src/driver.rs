@@ -43,7 +43,9 @@ impl Options {
         if let Some(interval_ms) = self.interval_ms {
             watch = watch.interval(std::time::Duration::from_millis(interval_ms));
         }
-        watch.timeout_ms = self.timeout_ms.unwrap_or(watch.timeout_ms);
+        if let Some(timeout_ms) = self.timeout_ms {
+            watch = watch.timeout(std::time::Duration::from_millis(timeout_ms));
+        }
         watch
     }
 

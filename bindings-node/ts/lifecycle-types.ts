@@ -273,6 +273,8 @@ export interface AppliedProfile {
   uid: string;
   /** The published version. */
   version: string;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -840,6 +842,8 @@ export interface DeletedCluster {
   objects?: Leftover[];
   /** The UID that it had. Absent if it was already deleted. */
   uid?: string | null;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -852,6 +856,8 @@ export interface DeletedProfile {
   uid: string;
   /** The deleted version. */
   version: string;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -1576,6 +1582,8 @@ export interface InstalledGateway {
   name: string;
   /** The gateway's UID in Palette. */
   uid: string;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3030,6 +3038,8 @@ export interface ReleasedPools {
   machines: string[];
   /** The name of the document. */
   name: string;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3147,6 +3157,8 @@ export interface RepairedMachines {
   silent: string[];
   /** Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again. */
   stuck: string[];
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3451,6 +3463,8 @@ export interface ServicedPools {
   machines: string[];
   /** The name of the cluster or machine pools document. */
   name: string;
+  /** The warnings that the operation has reported, up to 100. */
+  warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3889,12 +3903,12 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   AdoptionPreview: { prints: true, fields: { blockers: 'Problem', next_apply: 'PoolsPreview', warnings: 'Problem' } },
   AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', warnings: 'Problem' } },
   AppliedPools: { prints: true, fields: { warnings: 'Problem' } },
-  AppliedProfile: { prints: true, fields: {} },
+  AppliedProfile: { prints: true, fields: { warnings: 'Problem' } },
   Check: { prints: false, fields: { problems: 'Problem' } },
   ClusterChange: { prints: true, fields: {} },
   ClusterPreview: { prints: true, fields: { blockers: 'Problem', changes: 'ClusterChange', plan: 'Plan', warnings: 'Problem' } },
-  DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover' } },
-  DeletedProfile: { prints: true, fields: {} },
+  DeletedCluster: { prints: true, fields: { dns_names: 'Leftover', leftovers: 'Leftover', objects: 'Leftover', warnings: 'Problem' } },
+  DeletedProfile: { prints: true, fields: { warnings: 'Problem' } },
   DeletionPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
   Difference: { prints: true, fields: {} },
   DisownPreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
@@ -3908,7 +3922,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   GatewayQuestion: { prints: false, fields: { problems: 'Problem' } },
   GatewayStep: { prints: false, fields: {} },
   HeldMachine: { prints: true, fields: {} },
-  InstalledGateway: { prints: true, fields: { changes: 'ClusterChange', created: 'Resource' } },
+  InstalledGateway: { prints: true, fields: { changes: 'ClusterChange', created: 'Resource', warnings: 'Problem' } },
   Leftover: { prints: true, fields: { resource: 'Resource' } },
   MachineHolders: { prints: true, fields: { machines: 'HeldMachine', warnings: 'Problem' } },
   Manifests: { prints: true, fields: { warnings: 'Problem' } },
@@ -3919,13 +3933,13 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   Preflight: { prints: true, fields: { checks: 'Check' } },
   Problem: { prints: true, fields: {} },
   ProfilePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
-  ReleasedPools: { prints: true, fields: {} },
+  ReleasedPools: { prints: true, fields: { warnings: 'Problem' } },
   RepairPreview: { prints: true, fields: { warnings: 'Problem' } },
-  RepairedMachines: { prints: true, fields: {} },
+  RepairedMachines: { prints: true, fields: { warnings: 'Problem' } },
   ReplacedNodes: { prints: true, fields: { warnings: 'Problem' } },
   Resource: { prints: true, fields: {} },
   ServicePreview: { prints: true, fields: { blockers: 'Problem', warnings: 'Problem' } },
-  ServicedPools: { prints: true, fields: {} },
+  ServicedPools: { prints: true, fields: { warnings: 'Problem' } },
   SetCheck: { prints: true, fields: { documents: 'DocumentCheck' } },
   SetOutcome: { prints: true, fields: { documents: 'DocumentOutcome' } },
   SetPreview: { prints: true, fields: { documents: 'DocumentPreview' } },

@@ -56,14 +56,14 @@ async def test_several_deployments_at_once() -> None:
 
 def test_a_list_is_a_sequence_of_frozen_models(client: maas.Client) -> None:
     machines = client.machines.list()
-    assert len(machines) == 39 and machines.unreadable == []
+    assert len(machines) == 41 and machines.unreadable == []
     node = machines[0]
     assert isinstance(node, maas.Machine) and node == client.machines.get(node.system_id) and node != machines[1]
-    assert [m.system_id for m in machines] == [machines[i].system_id for i in range(39)]
-    assert machines[-1] == machines[38] and machines[1:5:2] == [machines[1], machines[3]] and node in machines
+    assert [m.system_id for m in machines] == [machines[i].system_id for i in range(41)]
+    assert machines[-1] == machines[40] and machines[1:5:2] == [machines[1], machines[3]] and node in machines
     assert machines.index(machines[3]) == 3 and machines == list(machines)
     with pytest.raises(IndexError):
-        machines[39]
+        machines[41]
     with pytest.raises((AttributeError, TypeError)):
         node.hostname = "x"  # type: ignore[misc]
     assert isinstance(node.zone, maas.Zone) and isinstance(node.interface_set[0], maas.Interface)
@@ -73,7 +73,7 @@ def test_a_list_is_a_sequence_of_frozen_models(client: maas.Client) -> None:
 def test_things_print_what_one_wants_to_see(client: maas.Client) -> None:
     assert repr(client.machines.list(hostname=["node01", "node02"])) == "[Machine('node01', Ready), Machine('node02', Ready)]"
     long = repr(client.machines.list())
-    assert long.startswith("[Machine('node01', Ready), ") and long.endswith(", … 39 in total]") and len(long) < 200
+    assert long.startswith("[Machine('node01', Ready), ") and long.endswith(", … 41 in total]") and len(long) < 200
     machine = client.machines.allocate(hostname="node01")
     assert repr(client.machine(machine)) == f"MachineHandle({machine.system_id!r})"
     assert repr(machine.interface_set[0].links[0]).startswith("Link(id=")
@@ -87,7 +87,7 @@ def test_a_model_works_as_the_habits_of_python_want_it(client: maas.Client) -> N
     assert node["hostname"] == node.hostname == dict(node)["hostname"] and len(dict(node)) == len(node.to_dict()) > 80
     assert json.loads(json.dumps(node.to_dict())) == node.to_dict() == json.loads(node.to_json())
     again = pickle.loads(pickle.dumps(machines))
-    assert len({*machines, *again}) == 39 and len(machines + again) == 78 and copy.deepcopy(node) is node
+    assert len({*machines, *again}) == 41 and len(machines + again) == 82 and copy.deepcopy(node) is node
     with pytest.raises(TypeError, match="unhashable"):
         {client.version()}
     with pytest.raises(AttributeError) as caught:

@@ -47,7 +47,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
 use crate::output::format::{Format, OutputArgs};
 use crate::output::progress::LogFormat;
-use crate::output::shell_exports_and_hooks::Shell;
+use crate::output::shell_exports::Shell;
 
 /// Runs the CLI and returns its exit code. `arguments` excludes the program name.
 ///

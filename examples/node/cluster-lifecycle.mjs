@@ -43,7 +43,7 @@ async function nextVersion(document, clusters) {
 }
 
 // Simulated servers on which an hour takes four seconds, if the environment names none.
-const bed = process.env.MAAS_URL ? undefined : await testbed.start({ virtualTime: true, environment: true });
+const bed = process.env.MAAS_URL ? undefined : await testbed.start({ virtualTime: true, healthy: true, environment: true });
 const clusters = new palette.Client();
 const driver = new Driver(new maas.Client(), clusters, { maasApiKey: process.env.MAAS_API_KEY });
 const signal = interrupted.signal;

@@ -33,7 +33,7 @@ def servers() -> Generator[tuple[Driver, palette.Client]]:
     """Those that the environment names, or simulated ones on which an hour takes four seconds."""
     with ExitStack() as stack:
         if "MAAS_URL" not in os.environ:
-            stack.enter_context(testbed.environment(stack.enter_context(testbed.start(virtual_time=True))))
+            stack.enter_context(testbed.environment(stack.enter_context(testbed.start(virtual_time=True, healthy=True))))
         machines = stack.enter_context(maas.Client.from_env())
         clusters = stack.enter_context(palette.Client.from_env())
         yield Driver(machines, clusters, maas_api_key=os.environ["MAAS_API_KEY"]), clusters

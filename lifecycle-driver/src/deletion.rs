@@ -20,6 +20,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::plan::settings::REGION_ERASES;
 use crate::plan::text::format_names;
 use crate::problem::problems_to_error;
+use crate::reconcile::operation::HasWarnings;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::releases::{NOT_VERIFIED, ReleaseRecord};
 use crate::status::{ObservedMachine, ObservedNode, Status, count};
@@ -173,6 +174,15 @@ pub struct DeletedCluster {
     /// Objects that remain in the Cluster API management cluster. They are harmless.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub objects: Vec<Leftover>,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for DeletedCluster {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 /// The error code for a deletion that has left machines allocated. The error's details are the [`DeletedCluster`].

@@ -38,6 +38,7 @@ class _DefaultSeconds(int):
 
 
 _DEFAULT_INTERVAL = _DefaultSeconds(20)
+_DEFAULT_TIMEOUT = _DefaultSeconds(24 * 3600)
 
 
 def _watch_options(interval: float | timedelta, timeout: float | timedelta) -> dict[str, int]:
@@ -45,6 +46,7 @@ def _watch_options(interval: float | timedelta, timeout: float | timedelta) -> d
         "interval_ms": _milliseconds("interval", interval),
         "is_interval_fixed": not isinstance(interval, _DefaultSeconds),
         "timeout_ms": _milliseconds("timeout", timeout),
+        "is_timeout_fixed": not isinstance(timeout, _DefaultSeconds),
     }
 
 

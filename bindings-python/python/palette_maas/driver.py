@@ -27,7 +27,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
 from ._arguments import _ALL, Agreed as Agreed
-from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _replace, _service, _watch_options, _with_options
+from ._arguments import _DEFAULT_INTERVAL, _DEFAULT_TIMEOUT, _limits, _machines, _repair, _replace, _service, _watch_options, _with_options
 from ._calls import checked, decisive
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
@@ -214,7 +214,7 @@ class _Driver(Patchable):
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
         without_maas: bool = False,
         interval: float | timedelta = _DEFAULT_INTERVAL,
-        timeout: float | timedelta = 24 * 3600,
+        timeout: float | timedelta = _DEFAULT_TIMEOUT,
     ) -> None:
         """Creates a driver from a MAAS client and a Palette client.
 
@@ -255,7 +255,7 @@ class _Driver(Patchable):
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
         without_maas: bool = False,
         interval: float | timedelta = _DEFAULT_INTERVAL,
-        timeout: float | timedelta = 24 * 3600,
+        timeout: float | timedelta = _DEFAULT_TIMEOUT,
     ) -> Self:
         """Creates a driver from environment variables.
 
@@ -303,7 +303,7 @@ class _Driver(Patchable):
         context: str | None = None,
         namespace: str | None = None,
         interval: float | timedelta = _DEFAULT_INTERVAL,
-        timeout: float | timedelta = 24 * 3600,
+        timeout: float | timedelta = _DEFAULT_TIMEOUT,
     ) -> Self:
         """Creates a driver that manages clusters through Cluster API and its MAAS provider, without Palette.
 

@@ -470,6 +470,8 @@ class AppliedProfile(Data):
     """The UID of this version in Palette."""
     version: str
     """The published version."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class BackupPolicy(Data):
@@ -1049,6 +1051,8 @@ class DeletedCluster(Data):
     """Objects that remain in the Cluster API management cluster. They are harmless."""
     uid: str | None = None
     """The UID that it had. Absent if it was already deleted."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class DeletedProfile(Data):
@@ -1060,6 +1064,8 @@ class DeletedProfile(Data):
     """The UID that the version had."""
     version: str
     """The deleted version."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class DeletionPreview(Data):
@@ -1974,6 +1980,8 @@ class InstalledGateway(Data):
     """The gateway name."""
     uid: str
     """The gateway's UID in Palette."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class KubernetesWorkers(Data):
@@ -3419,6 +3427,8 @@ class ReleasedPools(Data):
     """The hostnames of the released machines. Empty if only the tags of an interrupted deletion were left."""
     name: str
     """The name of the document."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class RemainingWork(Data):
@@ -3528,6 +3538,8 @@ class RepairedMachines(Data):
     """Hostnames of the unhealthy machines for which the policy allowed no step."""
     stuck: list[str]
     """Hostnames of the replaced machines that could not be released or marked Broken. Every later run tries again."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class ReplacedNodes(Data):
@@ -3887,6 +3899,8 @@ class ServicedPools(Data):
     """Hostnames of the serviced machines, including machines that an earlier call finished."""
     name: str
     """The name of the cluster or machine pools document."""
+    warnings: list[Problem] = default([])
+    """The warnings that the operation has reported, up to 100."""
 
 
 class SetCheck(Data):

@@ -21,7 +21,7 @@ from datetime import timedelta
 from typing import Any, Callable, Union, cast, overload
 
 from . import _native, errors, maas
-from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _name_list, _repair, _service, _with_options
+from ._arguments import _ALL, _DEFAULT_INTERVAL, _DEFAULT_TIMEOUT, Agreed, _limits, _machines, _name_list, _repair, _service, _watch_options, _with_options
 from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
@@ -160,8 +160,8 @@ class _PoolDriver(Patchable):
         self,
         maas: maas.Client | maas.AsyncClient,
         *,
-        interval: float | timedelta = 20,
-        timeout: float | timedelta = 24 * 3600,
+        interval: float | timedelta = _DEFAULT_INTERVAL,
+        timeout: float | timedelta = _DEFAULT_TIMEOUT,
         is_ready: Check | None = None,
         before_release: Hook | None = None,
         after_deploy: Hook | None = None,
@@ -197,7 +197,7 @@ class _PoolDriver(Patchable):
             "shut_down": shut_down,
         }
         self._hooks = checked_hooks(hooks, self._awaited, "PoolDriver")
-        watch = {"interval_ms": _milliseconds("interval", interval), "timeout_ms": _milliseconds("timeout", timeout)}
+        watch = _watch_options(interval, timeout)
         try:
             client = maas._client
         except AttributeError:
@@ -206,7 +206,7 @@ class _PoolDriver(Patchable):
 
     @classmethod
     @checked
-    def from_env(cls, *, interval: float | timedelta = 20, timeout: float | timedelta = 24 * 3600) -> Self:
+    def from_env(cls, *, interval: float | timedelta = _DEFAULT_INTERVAL, timeout: float | timedelta = _DEFAULT_TIMEOUT) -> Self:
         """Creates a driver from the `MAAS_URL` and `MAAS_API_KEY` environment variables.
 
         Args:

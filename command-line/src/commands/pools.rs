@@ -1,11 +1,9 @@
-//! `palette-maas pools`, and the hooks and watch mode of machine pools.
+//! `palette-maas pools`, and the watch mode of machine pools.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::process::Stdio;
 use std::sync::Arc;
 
-use clap::Args;
 use lifecycle_core::MachineSet;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::pools::{PoolDriver, PoolsSource};
@@ -16,7 +14,6 @@ use serde_json::json;
 
 use crate::args::{MachineSelector, MaintenanceArguments, PoolsCommand};
 use crate::commands::adoption;
-use crate::help::HOOK_OPTIONS;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
@@ -24,75 +21,7 @@ use crate::output::document_results::is_human_readable_format;
 use crate::output::node_table::UPDATE_SUSPENDED;
 use crate::output::progress::describe_leftover_resources;
 use crate::output::progress::run_with_progress_and_event_callback;
-use crate::output::shell_exports_and_hooks;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
-
-/// Shell commands that run for individual machines of a pool.
-#[derive(Args, Clone, Debug, Default)]
-pub(crate) struct HookArgs {
-    /// Machine pools: run CMD before releasing an in-use machine, with MACHINE_NAME, MACHINE_ADDRESSES, MACHINE_POOL and MACHINE_ID in its environment
-    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
-    pub(crate) before_release: Option<String>,
-    /// Machine pools: run CMD after deploying a machine, with the same environment variables
-    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
-    pub(crate) after_deploy: Option<String>,
-}
-
-/// Adds the hooks to a machine pool driver. Other drivers are returned unchanged.
-pub(crate) fn add_shell_hooks_to_pool_driver(driver: AnyDriver, hooks: &HookArgs) -> AnyDriver {
-    let AnyDriver::Pools(mut pools) = driver else {
-        return driver;
-    };
-    if let Some(command) = hooks.before_release.clone() {
-        *pools = pools.before_release(move |machine| run_shell_hook(command.clone(), machine));
-    }
-    if let Some(command) = hooks.after_deploy.clone() {
-        *pools = pools.after_deploy(move |machine| run_shell_hook(command.clone(), machine));
-    }
-    AnyDriver::Pools(pools)
-}
-
-/// The program of a hook command, for errors. Its arguments and variable assignments may contain secrets.
-fn redact_hook_command_arguments(command: &str) -> String {
-    let is_plain = |character: char| character.is_alphanumeric() || "/\\.:_-~".contains(character);
-    let command = command.trim();
-    let program = command.split_whitespace().next().unwrap_or_default();
-    if !program.chars().all(is_plain) {
-        "…".to_owned()
-    } else if program == command {
-        program.to_owned()
-    } else {
-        format!("{program} …")
-    }
-}
-
-/// Runs a hook in a shell, with the machine's details in environment variables.
-pub(crate) async fn run_shell_hook(command: String, machine: ObservedNode) -> Result<(), Error> {
-    let mut process = shell_exports_and_hooks::build_system_shell_command(&command);
-    process
-        .env("MACHINE_NAME", machine.name)
-        .env("MACHINE_ADDRESSES", machine.addresses.join(" "))
-        .env("MACHINE_POOL", machine.pool)
-        .env("MACHINE_ID", machine.uid)
-        .stdin(Stdio::null());
-    let command = redact_hook_command_arguments(&command);
-    let failed = |reason: String| Err(Error::refused("E_HOOK_FAILED", reason));
-    match tokio::task::spawn_blocking(move || {
-        shell_exports_and_hooks::run_and_capture_stderr_tail(process)
-    })
-    .await
-    {
-        Ok(Ok((status, _))) if status.success() => Ok(()),
-        Ok(Ok((status, errors))) => {
-            let stderr = String::from_utf8_lossy(&errors);
-            let last = stderr.lines().next_back().unwrap_or_default();
-            let separator = if last.is_empty() { "" } else { ": " };
-            failed(format!("`{command}` failed ({status}){separator}{last}"))
-        }
-        Ok(Err(error)) => failed(format!("cannot run `{command}`: {error}")),
-        Err(error) => failed(format!("cannot run `{command}`: {error}")),
-    }
-}
 
 /// Implements `apply --watch`: reconciles machine pools until Ctrl-C, and picks up changes to their file.
 pub(crate) async fn reconcile_continuously(
@@ -341,20 +270,4 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
         }
     });
     rows.collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::redact_hook_command_arguments;
-
-    #[test]
-    fn hook_errors_omit_command_arguments_and_env_variables() {
-        for (command, shown) in [
-            ("./drain.sh", "./drain.sh"),
-            ("curl -u admin:hunter2 localhost", "curl …"),
-            ("TOKEN=hunter2 ./drain.sh", "…"),
-        ] {
-            assert_eq!(redact_hook_command_arguments(command), shown);
-        }
-    }
 }

@@ -7,21 +7,23 @@ use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::spec::Repair;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{
-    InterruptedWork, PoolDriver, RepairOptions, ServiceTargets, restore_after_failed_plan,
+    InterruptedWork, PoolDriver, RepairOptions, RepairPreview, RepairedMachines, ServiceTargets,
+    restore_after_failed_plan,
 };
+use lifecycle_driver::{Operation, SavedPlan};
 use sdk_transport::{Error, ErrorKind};
 
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::commands::service_machines::{parse_seconds, with_shutdown_hook};
 use crate::context::driver_selection::BackendArgs;
 use crate::help::HOOK_OPTIONS;
 use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::{may_be_hostname, parse_name_or_document_file_argument};
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
-use crate::output::plan_text::log_plan;
-use crate::output::plans::{print_plan, shows_all};
+use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, finish_restoring, run_with_progress};
-use crate::output::prompt_for_confirmation;
 
 const REPAIR: &str = "Repair options";
 const POLICY: &str = "Policy options";
@@ -35,7 +37,7 @@ pub(crate) struct RepairArguments {
     #[arg(long, value_name = "HOSTNAME", help_heading = REPAIR)]
     machine: Vec<String>,
     /// Keep monitoring and repairing machines, without prompts, until you press Ctrl-C
-    #[arg(long, conflicts_with_all = ["machine", "dry_run"], help_heading = REPAIR)]
+    #[arg(long, conflicts_with_all = ["machine", "dry_run", "timeout"], help_heading = REPAIR)]
     watch: bool,
     /// With --watch, serve Prometheus /metrics and /healthz at ADDRESS, such as 127.0.0.1:9090
     #[arg(long, value_name = "ADDRESS", requires = "watch", value_parser = metrics::parse_listen_address, help_heading = REPAIR)]
@@ -67,6 +69,8 @@ pub(crate) struct RepairArguments {
     #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     shut_down: Option<String>,
     #[command(flatten)]
+    wait: TimeoutArgs,
+    #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
     backend: BackendArgs,
@@ -76,6 +80,7 @@ pub(crate) struct RepairArguments {
 async fn find_pools_that_own_hostname(
     invocation: &Invocation,
     hostname: &str,
+    wait: TimeoutArgs,
 ) -> Result<Option<ServiceTargets>, Error> {
     // A user who only has access to a cluster has no MAAS API key.
     let Ok(maas) = invocation
@@ -84,9 +89,47 @@ async fn find_pools_that_own_hostname(
     else {
         return Ok(None);
     };
-    match PoolDriver::new(maas).servers_around(hostname).await {
+    let driver = wait
+        .timeout
+        .into_iter()
+        .fold(PoolDriver::new(maas), PoolDriver::timeout);
+    match driver.servers_around(hostname).await {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
         servers => servers.map(Some),
+    }
+}
+
+struct Repairs<'a> {
+    invocation: &'a Invocation,
+    servers: &'a ServiceTargets,
+    options: &'a RepairOptions,
+}
+
+impl Change for Repairs<'_> {
+    type Preview = RepairPreview;
+    type Outcome = RepairedMachines;
+
+    async fn preview(&self) -> Result<RepairPreview, Error> {
+        self.servers.preview_repair(self.options).await
+    }
+
+    fn review(&self, preview: &RepairPreview) -> Result<Review, Error> {
+        self.invocation
+            .remember_printed_plan_warnings(&preview.warnings);
+        let names = self.options.machines.join(", ");
+        let prompt = format!("Restart {names}, and power-cycle if the restart does not help?");
+        Ok(Review {
+            view: preview.view(shows_all(self.invocation)),
+            is_feasible: true,
+            plan: None,
+            // Repairs that the policy allows need no confirmation; explicitly named machines do.
+            prompt: (!names.is_empty()).then_some(prompt),
+            refusal: None,
+        })
+    }
+
+    fn start(&self, _: Option<&SavedPlan>) -> Result<Operation<RepairedMachines>, Error> {
+        Ok(self.servers.repair(self.options))
     }
 }
 
@@ -115,7 +158,7 @@ pub(crate) async fn run(
 
     let found = match document {
         Some(_) => None,
-        None => find_pools_that_own_hostname(invocation, &name).await?,
+        None => find_pools_that_own_hostname(invocation, &name, arguments.wait).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
         let servers = servers.allow(arguments.allow.risks());
@@ -133,7 +176,10 @@ pub(crate) async fn run(
         (servers, preview)
     } else {
         let servers_of = |driver: &AnyDriver| {
-            let driver = driver.clone().ignore_windows(arguments.ignore_windows);
+            let driver = arguments
+                .wait
+                .limit(driver.clone())
+                .ignore_windows(arguments.ignore_windows);
             let servers = driver
                 .allow(arguments.allow.risks())
                 .servers(&name, document)?;
@@ -173,24 +219,19 @@ pub(crate) async fn run(
         (servers_of(&driver)?, preview)
     };
 
-    let view = preview.view(shows_all(invocation));
-    if arguments.dry_run {
-        return print_plan(invocation, preview, view, 0);
-    }
-    if !options.watch {
-        log_plan(&view);
-        invocation.remember_printed_plan_warnings(&preview.warnings);
-    }
-
-    // Repairs that the policy allows need no confirmation; explicitly named machines do.
-    if !options.machines.is_empty() && !arguments.yes {
-        let names = options.machines.join(", ");
-        prompt_for_confirmation(&format!(
-            "Restart {names}, and power-cycle if the restart does not help?"
-        ))
-        .await?;
-    }
-
-    let repaired = run_with_progress(invocation, servers.repair(&options)).await?;
-    invocation.output.print_value(&repaired.name, &repaired)
+    let repairs = Repairs {
+        invocation,
+        servers: &servers,
+        options: &options,
+    };
+    let approval = ApprovalArgs {
+        yes: arguments.yes,
+        dry_run: arguments.dry_run,
+    };
+    let repaired = if options.watch {
+        Some(run_with_progress(invocation, repairs.start(None)?).await?)
+    } else {
+        review_and_run(invocation, approval, &repairs, preview).await?
+    };
+    repaired.map_or(Ok(()), |it| invocation.output.print_value(&it.name, &it))
 }

@@ -3,19 +3,19 @@
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_core::Pct;
-use lifecycle_driver::ReplaceOptions;
 use lifecycle_driver::any::{AnyDriver, AnyPreview};
+use lifecycle_driver::{Operation, ReplaceOptions, ReplacedNodes, SavedPlan};
+use sdk_transport::Error;
 
 use crate::commands::plan::set_target;
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::plan_text::log_plan;
-use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, print_plan, shows_all};
-use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::{Attempt, prompt_for_plan_approval};
+use crate::output::plans::shows_all;
+use crate::output::progress::LogArgs;
 
 #[derive(Args, Debug)]
 pub(crate) struct ReplaceArguments {
@@ -51,6 +51,47 @@ pub(crate) struct ReplaceArguments {
     backend: BackendArgs,
 }
 
+struct Replacement<'a> {
+    invocation: &'a Invocation,
+    backend: &'a BackendArgs,
+    driver: AnyDriver,
+    name: &'a str,
+    options: &'a ReplaceOptions,
+}
+
+impl Change for Replacement<'_> {
+    type Preview = AnyPreview;
+    type Outcome = ReplacedNodes;
+
+    const NEEDS_PLAN: bool = true;
+
+    async fn preview(&self) -> Result<AnyPreview, Error> {
+        Ok(self
+            .driver
+            .preview_replace(self.name, self.options)
+            .await?
+            .into())
+    }
+
+    fn review(&self, preview: &AnyPreview) -> Result<Review, Error> {
+        let mut view = preview.view(shows_all(self.invocation));
+        set_target(&mut view, self.invocation, self.backend, &self.driver, None)?;
+        // The command has no other purpose, so its confirmation is the approval.
+        view.needs_approval = false;
+        let is_new = matches!(preview, AnyPreview::ClusterPreview(it) if it.needs_approval);
+        Ok(Review::of(
+            preview,
+            view,
+            is_new.then_some("Replace these nodes?"),
+        ))
+    }
+
+    fn start(&self, plan: Option<&SavedPlan>) -> Result<Operation<ReplacedNodes>, Error> {
+        let driver = self.driver.clone().with_limits(plan, None);
+        driver.replace(self.name, self.options)
+    }
+}
+
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ReplaceArguments,
@@ -63,33 +104,25 @@ pub(crate) async fn run(
     options.pool = arguments.pool;
     options.keep_out = arguments.keep_out;
 
-    let limited = |driver: &AnyDriver| driver.clone().with_limits(None, arguments.max_lost);
-    let preview = async |driver: &AnyDriver| limited(driver).preview_replace(name, &options).await;
+    let replace_with = |driver: AnyDriver| Replacement {
+        invocation,
+        backend,
+        driver: arguments
+            .wait
+            .limit(driver)
+            .with_limits(None, arguments.max_lost),
+        name,
+        options: &options,
+    };
+    let preview = async |driver: &AnyDriver| replace_with(driver.clone()).preview().await;
     let (driver, preview) = invocation
         .run_with_matching_driver(backend, (name, document.as_ref()), preview)
         .await?;
-    let has_nodes = !preview.replaces.is_empty();
 
-    let preview = AnyPreview::from(preview);
-    let mut view = preview.view(shows_all(invocation));
-    set_target(&mut view, invocation, backend, &driver, None)?;
-    // The command has no other purpose, so its confirmation is the approval.
-    view.needs_approval = false;
-    if arguments.dry_run || !preview.feasible() {
-        let code = u8::from(!preview.feasible());
-        return print_plan(invocation, preview, view, code);
-    }
-    omit_need_for_maas(&mut view);
-    log_plan(&view);
-
-    if has_nodes && !arguments.yes {
-        fail_if_maas_is_needed(&preview)?;
-        prompt_for_plan_approval("Replace these nodes?", Attempt::First).await?;
-    }
-
-    // The plan approves exactly the nodes that were shown.
-    let driver = limited(&driver).with_limits(preview.agreement(), None);
-    let replacing = arguments.wait.limit(driver).replace(name, &options)?;
-    let replaced = run_with_progress(invocation, replacing).await?;
-    invocation.output.print_value(name, &replaced)
+    let approval = ApprovalArgs {
+        yes: arguments.yes,
+        dry_run: arguments.dry_run,
+    };
+    let replaced = review_and_run(invocation, approval, &replace_with(driver), preview).await?;
+    replaced.map_or(Ok(()), |it| invocation.output.print_value(name, &it))
 }

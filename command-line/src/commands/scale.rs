@@ -2,17 +2,19 @@
 
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
+use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDriver, AnyOutcome, AnyPreview};
+use lifecycle_driver::{AppliedCluster, Operation, SavedPlan};
 use sdk_transport::Error;
 
 use crate::commands::plan::set_target;
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::context::driver_selection::BackendArgs;
+use crate::help::APPROVAL_OPTIONS;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::plan_text::log_plan;
-use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, shows_all};
-use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::{Attempt, prompt_for_plan_approval};
+use crate::output::plans::shows_all;
+use crate::output::progress::LogArgs;
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
@@ -21,9 +23,11 @@ pub(crate) struct ScaleArguments {
     name: String,
     #[command(flatten)]
     size: PoolSizeArgs,
-    /// Skip the confirmation prompt
-    #[arg(short, long)]
-    yes: bool,
+    #[command(flatten)]
+    approval: ApprovalArgs,
+    /// Fail if more than COUNT nodes would be removed. Accepts a number or a percentage
+    #[arg(long, value_name = "COUNT", help_heading = APPROVAL_OPTIONS)]
+    max_lost: Option<Pct>,
     #[command(flatten)]
     wait: TimeoutArgs,
     #[command(flatten)]
@@ -79,47 +83,83 @@ impl PoolSizeArgs {
     }
 }
 
+struct Scaling<'a> {
+    invocation: &'a Invocation,
+    arguments: &'a ScaleArguments,
+    driver: AnyDriver,
+    pool: Option<&'a str>,
+    size: u32,
+}
+
+impl Change for Scaling<'_> {
+    type Preview = AnyPreview;
+    type Outcome = AppliedCluster;
+
+    async fn preview(&self) -> Result<AnyPreview, Error> {
+        let name = &self.arguments.name;
+        if matches!(self.driver, AnyDriver::Pools(_)) {
+            let message = format!("\"{name}\" refers to machine pools, not to a cluster");
+            let hint = format!(
+                "use `{}` to resize a machine pool",
+                command!("pools", "scale")
+            );
+            return Err(Error::invalid_input(message).with_hint(hint));
+        }
+        Ok(self
+            .driver
+            .preview_scale(name, self.pool, self.size)
+            .await?
+            .into())
+    }
+
+    fn review(&self, preview: &AnyPreview) -> Result<Review, Error> {
+        let mut view = preview.view(shows_all(self.invocation));
+        set_target(
+            &mut view,
+            self.invocation,
+            &self.arguments.backend,
+            &self.driver,
+            None,
+        )?;
+        let prompt = preview.has_work().then_some("Apply these changes?");
+        Ok(Review::of(preview, view, prompt))
+    }
+
+    fn start(&self, plan: Option<&SavedPlan>) -> Result<Operation<AppliedCluster>, Error> {
+        let driver = self.driver.clone().with_limits(plan, None);
+        driver.scale(&self.arguments.name, self.pool, self.size)
+    }
+}
+
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ScaleArguments,
 ) -> Result<(), ExitReason> {
-    let name = arguments.name;
-    let (pool, size) = arguments.size.parse(&["scale", &name])?;
-    let backend = arguments.backend;
-    let pool = pool.as_deref();
-
-    let preview = async |driver: &AnyDriver| match driver {
-        AnyDriver::Pools(_) => Err(Error::invalid_input(format!(
-            "\"{name}\" refers to machine pools, not to a cluster"
-        ))
-        .with_hint(format!(
-            "use `{}` to resize a machine pool",
-            command!("pools", "scale")
-        ))),
-        driver => driver.preview_scale(&name, pool, size).await,
+    let name = &*arguments.name;
+    let (pool, size) = arguments.size.parse(&["scale", name])?;
+    let scale_with = |driver: AnyDriver| Scaling {
+        invocation,
+        arguments: &arguments,
+        driver: arguments
+            .wait
+            .limit(driver)
+            .with_limits(None, arguments.max_lost),
+        pool: pool.as_deref(),
+        size,
     };
-    let (mut driver, preview) = invocation
-        .run_with_matching_driver(&backend, (&name, None), preview)
+    let preview = async |driver: &AnyDriver| scale_with(driver.clone()).preview().await;
+    let (driver, preview) = invocation
+        .run_with_matching_driver(&arguments.backend, (name, None), preview)
         .await?;
 
-    let preview = AnyPreview::from(preview);
-    let mut view = preview.view(shows_all(invocation));
-    set_target(&mut view, invocation, &backend, &driver, None)?;
-    omit_need_for_maas(&mut view);
-    log_plan(&view);
-    if !preview.feasible() {
-        return Err(ExitReason::Exit(1));
-    }
-
-    if preview.has_work() && !arguments.yes {
-        fail_if_maas_is_needed(&preview)?;
-        prompt_for_plan_approval("Apply these changes?", Attempt::First).await?;
-        driver = driver.with_limits(preview.agreement(), None);
-    }
-
-    let scaling = arguments.wait.limit(driver).scale(&name, pool, size)?;
-    let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
-    invocation.output.print_value(&name, &scaled)?;
+    let scaling = scale_with(driver);
+    let Some(scaled) = review_and_run(invocation, arguments.approval, &scaling, preview).await?
+    else {
+        return Ok(());
+    };
+    invocation
+        .output
+        .print_value(name, &AnyOutcome::from(scaled))?;
 
     log!(
         "Set `size: {size}` for this pool in your cluster document, or the next `apply` will restore the old size."

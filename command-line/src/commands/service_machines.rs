@@ -6,25 +6,27 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgGroup, Args};
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::pools::{
-    InterruptedWork, ServiceOptions, ServiceTargets, restore_after_failed_plan,
+    InterruptedWork, ServiceOptions, ServicePreview, ServiceTargets, ServicedPools,
+    restore_after_failed_plan,
 };
-use lifecycle_driver::{PLAN_CHANGED, PlanView};
+use lifecycle_driver::{Operation, PlanView, SavedPlan};
 use sdk_transport::Error;
 
 use crate::api::argument_values::parse_duration;
-use crate::commands::pools::run_shell_hook;
+use crate::commands::hooks::run_shell_hook;
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::context::driver_selection::BackendArgs;
 use crate::context::target_endpoints::TargetEndpoints;
-use crate::help::{APPROVAL_OPTIONS, HOOK_OPTIONS};
+use crate::help::HOOK_OPTIONS;
 use crate::input::allowed_risks::AllowArgs;
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
 use crate::input::saved_plan::PlanOutputArgs;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
-use crate::output::plans::{print_plan, shows_all};
+use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, blocked_plan_error, finish_restoring, run_with_progress};
-use crate::output::{Attempt, prompt_for_plan_approval};
 use sdk_transport::ErrorKind;
 
 const ACTION: &str = "Action options";
@@ -75,18 +77,16 @@ pub(crate) struct ServiceArguments {
     /// Run CMD to shut down a machine that MAAS cannot shut down gracefully, such as `ssh "$MACHINE_NAME" sudo poweroff`
     #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     shut_down: Option<String>,
-    /// Show the plan without changing anything
-    #[arg(long, help_heading = APPROVAL_OPTIONS)]
-    dry_run: bool,
+    #[command(flatten)]
+    approval: ApprovalArgs,
     #[command(flatten)]
     allow: AllowArgs,
     #[command(flatten)]
     plan: PlanFileArgs,
     #[command(flatten)]
     output: PlanOutputArgs,
-    /// Skip the confirmation prompt
-    #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
-    yes: bool,
+    #[command(flatten)]
+    wait: TimeoutArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -159,29 +159,85 @@ async fn resolve_target_endpoints(
     Ok(targets)
 }
 
+struct Service<'a> {
+    invocation: &'a Invocation,
+    servers: ServiceTargets,
+    options: &'a ServiceOptions,
+    targets: TargetEndpoints,
+}
+
+impl Change for Service<'_> {
+    type Preview = ServicePreview;
+    type Outcome = ServicedPools;
+
+    async fn preview(&self) -> Result<ServicePreview, Error> {
+        self.servers.preview_service(self.options).await
+    }
+
+    fn review(&self, preview: &ServicePreview) -> Result<Review, Error> {
+        self.invocation
+            .remember_printed_plan_warnings(&preview.warnings);
+        let mut view = preview.view(shows_all(self.invocation));
+        view.endpoints = self.targets.names();
+
+        let action = if self.options.tests.is_empty() {
+            "Restart"
+        } else {
+            "Test"
+        };
+        let prompt = match preview.machines.len() {
+            0 => None,
+            1 => Some(format!("{action} 1 machine {}?", self.targets)),
+            count => Some(format!("{action} {count} machines {}?", self.targets)),
+        };
+        Ok(Review {
+            view,
+            is_feasible: preview.feasible(),
+            plan: preview.agreement.clone(),
+            prompt,
+            refusal: None,
+        })
+    }
+
+    fn start(&self, plan: Option<&SavedPlan>) -> Result<Operation<ServicedPools>, Error> {
+        let servers = plan
+            .into_iter()
+            .fold(self.servers.clone(), ServiceTargets::plan);
+        Ok(servers.service(self.options))
+    }
+
+    async fn after_blocked_plan(&self) {
+        let work = InterruptedWork::Service(self.options.clone());
+        let restoring = restore_after_failed_plan(&self.servers, work, blocked_plan_error());
+        finish_restoring(self.invocation, restoring).await;
+    }
+}
+
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ServiceArguments,
 ) -> Result<(), ExitReason> {
     let file = arguments.output.prepare()?;
-    let is_dry_run = arguments.dry_run || file.is_some();
+    let mut approval = arguments.approval;
+    approval.dry_run |= file.is_some();
 
     let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
     let backend = &arguments.backend;
     let options = arguments.to_service_options();
     let document = document.as_ref();
 
+    let servers_of = |driver: &AnyDriver| {
+        let driver = arguments.wait.limit(driver.clone());
+        let driver = driver.ignore_windows(arguments.ignore_windows);
+        let servers = driver
+            .allow(arguments.allow.risks())
+            .servers(&name, document)?;
+        Ok::<_, Error>(with_shutdown_hook(servers, arguments.shut_down.as_ref()))
+    };
     let preview = async |driver: &AnyDriver| {
-        let servers = with_shutdown_hook(
-            driver
-                .clone()
-                .ignore_windows(arguments.ignore_windows)
-                .allow(arguments.allow.risks())
-                .servers(&name, document)?,
-            arguments.shut_down.as_ref(),
-        );
+        let servers = servers_of(driver)?;
         match servers.preview_service(&options).await {
-            Err(error) if !is_dry_run => {
+            Err(error) if !approval.dry_run => {
                 let work = InterruptedWork::Service(options.clone());
                 Err(
                     finish_restoring(invocation, restore_after_failed_plan(&servers, work, error))
@@ -204,14 +260,7 @@ pub(crate) async fn run(
         })?;
     let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
 
-    let mut servers = with_shutdown_hook(
-        driver
-            .clone()
-            .ignore_windows(arguments.ignore_windows)
-            .allow(arguments.allow.risks())
-            .servers(&name, document)?,
-        arguments.shut_down.as_ref(),
-    );
+    let mut servers = servers_of(&driver)?;
     if let Some(command) = arguments.before.clone() {
         servers = servers.before_service(move |machine| run_shell_hook(command.clone(), machine));
     }
@@ -219,69 +268,27 @@ pub(crate) async fn run(
         servers = servers.after_service(move |machine| run_shell_hook(command.clone(), machine));
     }
 
-    let on_targets = |mut view: PlanView| {
-        view.endpoints = targets.names();
-        view
-    };
-    let shows_all = shows_all(invocation);
-    if is_dry_run {
-        if let Some(file) = file.filter(|_| preview.feasible()) {
-            file.save(&[&preview])?;
-        }
-        let view = on_targets(preview.view(shows_all));
-        let code = u8::from(!preview.feasible());
-        return print_plan(invocation, preview, view, code);
+    if let Some(file) = file.filter(|_| preview.feasible()) {
+        file.save(&[&preview])?;
     }
-
-    if let Some(plans) = arguments.plan.read_saved_plans(&[&name])? {
+    let serviced = if !approval.dry_run
+        && let Some(plans) = arguments.plan.read_saved_plans(&[&name])?
+    {
         for saved in &plans {
-            log_plan(&on_targets(PlanView::of_saved_plan(saved, shows_all)));
+            let mut view = PlanView::of_saved_plan(saved, shows_all(invocation));
+            view.endpoints = targets.names();
+            log_plan(&view);
         }
         let servers = plans.iter().fold(servers, ServiceTargets::plan);
-        let serviced = run_with_progress(invocation, servers.service(&options)).await?;
-        return invocation.output.print_value(&serviced.name, &serviced);
-    }
-
-    let mut preview = preview;
-    let mut attempt = Attempt::First;
-    loop {
-        invocation.remember_printed_plan_warnings(&preview.warnings);
-        log_plan(&on_targets(preview.view(shows_all)));
-        if !preview.feasible() {
-            let work = InterruptedWork::Service(options.clone());
-            finish_restoring(
-                invocation,
-                restore_after_failed_plan(&servers, work, blocked_plan_error()),
-            )
-            .await;
-            return Err(ExitReason::Exit(1));
-        }
-
-        let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
-        let limited = match &preview.agreement {
-            Some(plan) if needs_confirmation => servers.clone().plan(plan),
-            _ => servers.clone(),
+        Some(run_with_progress(invocation, servers.service(&options)).await?)
+    } else {
+        let service = Service {
+            invocation,
+            servers,
+            options: &options,
+            targets,
         };
-        if needs_confirmation {
-            let action = if arguments.reboot { "Restart" } else { "Test" };
-            let machines = match preview.machines.len() {
-                1 => "1 machine".to_owned(),
-                count => format!("{count} machines"),
-            };
-            let prompt = format!("{action} {machines} {targets}?");
-            prompt_for_plan_approval(&prompt, attempt).await?;
-        }
-
-        match run_with_progress(invocation, limited.service(&options)).await {
-            Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
-                log_lines!("{}\n\nUpdated plan:", error.report());
-                preview = servers.preview_service(&options).await?;
-                attempt = Attempt::AfterPlanChange;
-            }
-            serviced => {
-                let serviced = serviced?;
-                return invocation.output.print_value(&serviced.name, &serviced);
-            }
-        }
-    }
+        review_and_run(invocation, approval, &service, preview).await?
+    };
+    serviced.map_or(Ok(()), |it| invocation.output.print_value(&it.name, &it))
 }

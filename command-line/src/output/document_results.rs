@@ -21,15 +21,6 @@ pub(crate) struct DocumentResult<T> {
 }
 
 impl<T> DocumentResult<T> {
-    /// Returns the result for a resource that was named without a document.
-    pub(crate) fn named(kind: &str, name: &str, result: Result<T, Error>) -> Self {
-        Self {
-            name: name.to_owned(),
-            heading: format!("{kind} {name}"),
-            result,
-        }
-    }
-
     pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
         Self {
             name: document.name().to_owned(),

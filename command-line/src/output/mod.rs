@@ -13,7 +13,7 @@ pub(crate) mod plan_text;
 pub(crate) mod plans;
 pub(crate) mod progress;
 pub(crate) mod run_log;
-pub(crate) mod shell_exports_and_hooks;
+pub(crate) mod shell_exports;
 pub(crate) mod table;
 pub(crate) mod watch;
 mod wrapping;

@@ -126,8 +126,23 @@ fn replacement_hint(cluster: &str, snapshot: &Status) -> Option<String> {
         .filter(|node| node.state == "NotReady");
     let dead: Vec<&str> = dead.map(|node| &*node.name).collect();
     let replace = sdk_transport::Suggestion::command([&["replace", cluster], &*dead].concat());
+    let has_lost_majority = |node: &lifecycle_driver::ObservedNode| {
+        let pool = || {
+            snapshot
+                .nodes
+                .iter()
+                .filter(|other| other.pool == node.pool)
+        };
+        let lost = pool().filter(|other| dead.contains(&&*other.name)).count();
+        lost > 1 && 2 * lost >= pool().count()
+    };
+    let quorum = if snapshot.nodes.iter().any(has_lost_majority) {
+        " If half of the control plane is down, etcd has no quorum: first recover one of its machines."
+    } else {
+        ""
+    };
     (!dead.is_empty())
-        .then(|| format!("To replace the nodes that do not recover, run `{replace}`."))
+        .then(|| format!("To replace the nodes that do not recover, run `{replace}`.{quorum}"))
 }
 
 /// Renders the table of machines that are unhealthy, in repair or stuck.

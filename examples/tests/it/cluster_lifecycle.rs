@@ -85,7 +85,7 @@ fn demo_reports_each_stage() {
     let unwrapped = Vec::from_iter(out.split_whitespace()).join(" ");
     for needle in [
         "in virtual time",
-        "39 machines",
+        "41 machines",
         "MAAS API key",
         "Gateway",
         "Running, Healthy",

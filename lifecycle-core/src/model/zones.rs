@@ -24,13 +24,17 @@ impl PoolSpec {
     }
 
     /// Returns whether each new node is bound to one zone, and waits if no machine is free there.
-    pub(crate) fn binds_members_to_zones(&self, backend: ManagedBy) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn binds_members_to_zones(&self, backend: ManagedBy) -> bool {
         backend.follows_cluster_api() && self.role == PoolRole::ControlPlane && self.azs.len() > 1
     }
 
     /// Returns the zones among which Cluster API chooses at random for the next control-plane node: those with the
     /// fewest up-to-date nodes, then the fewest nodes. `nodes` has each node's zone, and whether it is up to date.
-    pub(crate) fn next_member_zones(&self, nodes: &[(&str, bool)]) -> Vec<&str> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn next_member_zones(&self, nodes: &[(&str, bool)]) -> Vec<&str> {
         let load = |zone: &str| {
             let there = nodes.iter().filter(|(known, _)| *known == zone);
             let up_to_date = there.clone().filter(|(_, is_up_to_date)| *is_up_to_date);

@@ -15,7 +15,7 @@ pub use self::planned_profiles::PlannedProfiles;
 pub use self::preview_and_outcome::{AnyOutcome, AnyPreview};
 pub(crate) use self::subject::Subject;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -27,6 +27,7 @@ use sdk_transport::{Clock, Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::gate::{Assessment, Consent};
+use crate::gateway::DEFAULT_MANIFEST;
 use crate::holders::{ClaimSource, MachineHolders, list_holders};
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
@@ -164,6 +165,14 @@ impl AnyDriver {
             Self::Clusters(driver) => &mut driver.context.limits,
             Self::ClusterApi(driver) => &mut driver.context.limits,
             Self::Pools(driver) => &mut driver.context.limits,
+        }
+    }
+
+    /// Returns where a new gateway's manifest is written, unless the call names a file.
+    pub(crate) fn gateway_manifest(&self) -> PathBuf {
+        match self {
+            Self::Clusters(driver) => driver.gateway_manifest_path(),
+            Self::ClusterApi(_) | Self::Pools(_) => DEFAULT_MANIFEST.into(),
         }
     }
 

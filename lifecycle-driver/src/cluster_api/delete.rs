@@ -40,7 +40,7 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
     let ctx = ctx.clone();
     let name = name.to_owned();
     let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
-    Operation::start(supervisor, move |report| async move {
+    Operation::start_keeping_warnings(supervisor, move |report| async move {
         delete_cluster(&ctx, &name, &report).await
     })
 }
@@ -250,6 +250,7 @@ async fn build_result(
 
     let host = cluster.map_or("", |it| it.str_at("/spec/controlPlaneEndpoint/host"));
     Ok(DeletedCluster {
+        warnings: Vec::new(),
         name: name.to_owned(),
         uid: cluster.map(|cluster| cluster.uid().to_owned()),
         duration_s: report.duration_s(),

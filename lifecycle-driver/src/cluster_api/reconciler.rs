@@ -33,7 +33,7 @@ use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, Supervisor, reconcile};
-use crate::status::dead_nodes::DeadNodes;
+use crate::status::dead_nodes::{DeadNodes, RunFacts};
 use crate::status::node_attempts::NodeAttempts;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Problem, Resource};
 
@@ -490,11 +490,14 @@ pub(super) async fn apply_document(
     let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
     let pools = staged.scaling.owners().filter(|_| !is_resumed);
 
-    let is_edit_in_place = !is_new && !changes.is_empty() && !effect.moves_machines();
-    let dead_nodes =
-        is_edit_in_place.then(|| DeadNodes::before_edit(&watch.last, ctx.limits.is_canary));
+    let run = RunFacts {
+        is_edit_in_place: !is_new && !changes.is_empty() && !effect.moves_machines(),
+        is_canary: ctx.limits.is_canary,
+        control_plane: &document.control_plane.name,
+        timings: &ctx.policy.timings,
+    };
     let mut rollout = ApplyReconciler {
-        dead_nodes: dead_nodes.unwrap_or_default(),
+        dead_nodes: DeadNodes::before_run(&watch.last, &run),
         losses,
         approved: approval_targets(document, &effect).to_string(),
         unchanged_pools: pools.map(|owner| owner.pool.clone()).collect(),

@@ -22,7 +22,7 @@ use crate::replacement::back_end::{
     ClusterFacts, ClusterNodes, Environment, Health, PoolFacts, Rollout,
 };
 use crate::replacement::etcd_pods::read_etcd_pods;
-use crate::replacement::progress::{FINISHED_RECORD_STAYS, Replacements};
+use crate::replacement::progress::{FINISHED_RECORD_GOES, FINISHED_RECORD_STAYS, Replacements};
 use crate::replacement::record::{Record, annotation_name, read_annotations};
 use crate::replacement::{is_concerned, preview_replacement, replace_nodes};
 use crate::{
@@ -169,8 +169,11 @@ impl ClusterWatcher<'_> {
     /// Removes the records of finished replacements. Reports and returns the warnings about the others.
     pub(super) async fn end_replacements(&self, report: &Reporter) -> Vec<Problem> {
         for key in self.observed.replacements().list_finished(&self.last) {
-            if let Err(error) = deadline::clean_up(self.store_record(key, None)).await {
-                report.warn(approval_not_saved_warning(FINISHED_RECORD_STAYS, &error));
+            match deadline::clean_up(self.store_record(key, None)).await {
+                Ok(()) => report.report_step(FINISHED_RECORD_GOES),
+                Err(error) => {
+                    report.warn(approval_not_saved_warning(FINISHED_RECORD_STAYS, &error));
+                }
             }
         }
         let warnings = self.last.replacement_warnings();

@@ -10,7 +10,6 @@ use super::documents::{DocumentArg, WatchSource, parse_request};
 use super::size::Size;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDriver, DocumentKind};
-use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
 use crate::{ApplyOptions, Operation, ReplaceOptions};
 
@@ -86,7 +85,7 @@ fn dispatch(
     let palette = || driver.palette(call_name);
     Ok(match request {
         OperationRequest::Apply(source, options, manifest) => {
-            let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
+            let manifest = manifest.unwrap_or_else(|| driver.gateway_manifest());
             let document = source.parse_for_driver(driver)?;
             driver.apply(&document, &options, &manifest)?.into_json()
         }

@@ -56,7 +56,10 @@ impl Assessment<ClusterPreview> {
         preview.agreement = preview.feasible.then(|| proposal.effect.to_saved_plan());
         proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
-        let unfinished = unfinished_replacement_warnings(&preview.remaining);
+        // The run itself waits for a successor.
+        let left = preview.remaining.iter();
+        let left = left.filter(|it| it.kind != crate::WorkKind::AddSuccessor);
+        let unfinished = unfinished_replacement_warnings(left);
         preview.warnings.extend(unfinished);
         preview.warnings.extend(verdict.limit_warning);
         preview.warnings.extend(proposal.unchecked_warning());

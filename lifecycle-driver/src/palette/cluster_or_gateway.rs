@@ -88,9 +88,7 @@ macro_rules! gateway_document {
                 driver: &Driver,
                 options: &ApplyOptions,
             ) -> Operation<InstalledGateway> {
-                let (context, $gateway) = (&driver.context, self);
-                let manifest = context.gateway_manifest.clone();
-                let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
+                let (manifest, $gateway) = (driver.gateway_manifest_path(), self);
                 let operation = driver.start_gateway_apply(self, $positions, manifest, options);
                 driver.run_alone(operation, &self.name)
             }
@@ -100,3 +98,10 @@ macro_rules! gateway_document {
 
 gateway_document!(GatewayDocument, file => &file.positions);
 gateway_document!(spec::GatewayDocument, _ => &UNKNOWN_POSITIONS);
+
+impl Driver {
+    pub(crate) fn gateway_manifest_path(&self) -> std::path::PathBuf {
+        let chosen = self.context.gateway_manifest.clone();
+        chosen.unwrap_or_else(|| DEFAULT_MANIFEST.into())
+    }
+}

@@ -294,7 +294,7 @@ impl OperationPlan {
         let input = match self.purpose {
             _ if self.document.accepts(&wanted.document) => return Ok(()),
             Purpose::Service => "different options",
-            _ => "a different version of the document",
+            _ => "a different version of the document, or for another request",
         };
         Err(reject(&format!(
             "for \"{}\" was created with {input}",

@@ -123,7 +123,8 @@ impl ClusterPreview {
         let is_edit = self.unfinished.is_none() && !self.changes.is_empty();
         if is_edit || self.unfinished == Some(Unfinished::Recovery) {
             let sick = nodes.iter().filter(|node| node.is_sick());
-            let staying = sick.filter(|node| !is_edit || !self.replaces.contains(&node.name));
+            let staying = sick
+                .filter(|node| !is_edit || !self.feasible || !self.replaces.contains(&node.name));
             let warnings = Vec::from_iter(staying.map(|node| sick_node_warning(&self.name, node)));
             self.warnings.extend(warnings);
         }
@@ -215,6 +216,9 @@ impl ClusterPreview {
                 (true, ..) => "create the cluster".to_owned(),
                 (_, [_, ..], _) => format!("{in_place}, no nodes to add, replace or remove"),
                 (_, [], Some(_)) => "no new changes".to_owned(),
+                (_, [], None) if self.remaining.iter().any(|it| it.command.is_some()) => {
+                    "no new changes".to_owned()
+                }
                 (_, [], None) => "no changes, already up to date".to_owned(),
             };
         }
@@ -235,7 +239,7 @@ impl ClusterPreview {
                     "The cluster is not healthy.".to_owned()
                 }
                 Unfinished::Recovery => {
-                    "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()
+                    "The cluster is not healthy; `apply` waits until it has recovered, except for a dead control-plane node.".to_owned()
                 }
             }));
         view.notes

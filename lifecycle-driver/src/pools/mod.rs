@@ -261,7 +261,7 @@ impl PoolDriver {
         let ctx = self.context.clone();
         let name = name.to_owned();
         let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
-        Operation::start(supervisor, |report| async move {
+        Operation::start_keeping_warnings(supervisor, |report| async move {
             release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
     }
@@ -275,7 +275,7 @@ impl PoolDriver {
         let file = file.clone();
         let supervisor =
             Supervisor::new("delete", &file.document.name, &ctx.clock).limited_by(&ctx.watch);
-        Operation::start(supervisor, |report| async move {
+        Operation::start_keeping_warnings(supervisor, |report| async move {
             release_pool_machines(&ctx, &file, &report).await
         })
     }

@@ -33,6 +33,14 @@ use self::outage::Outage;
 /// Maximum number of consecutive steps that may fail with a transient error or a conflict.
 pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
 
+/// Builds a large future outside the caller's stack frame.
+///
+/// A debug build keeps two copies of each awaited future in the frame of the function that awaits it, and one even with
+/// `Box::pin`. Those frames add up while a request is polled.
+pub(crate) fn on_heap<F: Future>(build: impl FnOnce() -> F) -> std::pin::Pin<Box<F>> {
+    Box::pin(build())
+}
+
 pub(crate) enum Next<S> {
     Execute(S),
     /// The servers are making progress without further requests.

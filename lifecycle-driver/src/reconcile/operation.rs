@@ -23,6 +23,11 @@ use crate::{Created, Event};
 
 type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 
+/// A result with a list of warnings.
+pub(crate) trait HasWarnings {
+    fn warnings_mut(&mut self) -> &mut Vec<crate::Problem>;
+}
+
 /// A long-running driver operation, such as an apply or a delete.
 ///
 /// Read its progress events with [`Operation::next`] or as a [`Stream`], then get its result with
@@ -116,6 +121,24 @@ impl<T> Operation<T> {
             has_started: false,
             unread,
         }
+    }
+
+    /// Like [`Self::start`], for a result that gets every warning of the run.
+    pub(crate) fn start_keeping_warnings<F, W>(supervisor: Supervisor, work: F) -> Self
+    where
+        F: FnOnce(Reporter) -> W,
+        W: Future<Output = Result<T, Error>> + Send + 'static,
+        T: HasWarnings + Send + 'static,
+    {
+        Self::start(supervisor, |report| {
+            let shared = Arc::clone(&report.remainder);
+            let work = Box::pin(work(report));
+            async move {
+                let mut result = work.await?;
+                *result.warnings_mut() = std::mem::take(&mut lock_remainder(&shared).warnings);
+                Ok(result)
+            }
+        })
     }
 
     /// Returns whether the operation has had to wait for its next poll.

@@ -6,6 +6,7 @@ use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
 
+const DEFAULT_TIMEOUT_MS: u64 = 24 * 3_600_000;
 const DEFAULT_INTERVAL_MS: u64 = 20_000;
 
 /// A wait is long after this time. Changes that deploy no machine end sooner.
@@ -30,14 +31,18 @@ pub struct WatchOptions {
     /// Whether the user has chosen an interval that equals the default.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_interval_fixed: bool,
+    /// Whether the user has chosen a timeout that equals the default.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_timeout_fixed: bool,
 }
 
 impl Default for WatchOptions {
     fn default() -> Self {
         Self {
-            timeout_ms: 24 * 3_600_000,
+            timeout_ms: DEFAULT_TIMEOUT_MS,
             interval_ms: DEFAULT_INTERVAL_MS,
             is_interval_fixed: false,
+            is_timeout_fixed: false,
         }
     }
 }
@@ -53,6 +58,7 @@ impl WatchOptions {
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {
         self.timeout_ms = u64::try_from(timeout.as_millis()).unwrap_or(u64::MAX);
+        self.is_timeout_fixed = self.timeout_ms == DEFAULT_TIMEOUT_MS;
         self
     }
 
@@ -66,7 +72,7 @@ impl WatchOptions {
 
     /// The default is no fixed time, because it grows with the plan.
     pub(crate) fn chosen_timeout(&self) -> Option<Duration> {
-        (self.timeout_ms != Self::default().timeout_ms)
+        (self.is_timeout_fixed || self.timeout_ms != DEFAULT_TIMEOUT_MS)
             .then(|| Duration::from_millis(self.timeout_ms))
     }
 

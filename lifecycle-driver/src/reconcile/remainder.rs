@@ -43,6 +43,8 @@ pub(super) struct SharedRemainder {
     pub(super) has_executed: bool,
     /// The names of the Kubernetes nodes that palette-maas has cordoned.
     pub(super) cordoned: BTreeSet<String>,
+    /// The first of the distinct warnings that the operation has reported.
+    pub(super) warnings: Vec<crate::Problem>,
     pub(super) nested: Option<Box<dyn Fn() -> Remainder + Send>>,
 }
 

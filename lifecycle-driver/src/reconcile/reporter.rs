@@ -21,6 +21,9 @@ pub(super) const TRACE_TARGET: &str = "palette_maas::operation";
 /// A request is built again if its announcement has waited this long for its reader.
 const MAX_READER_DELAY: Duration = Duration::from_secs(5);
 
+/// A watch can warn for months.
+const MAX_KEPT_WARNINGS: usize = 100;
+
 const POSTPONED: &str = "the step was postponed";
 
 pub(super) fn is_postponement(error: &Error) -> bool {
@@ -104,7 +107,7 @@ impl Reporter {
         let end_ms = *self.eta_ms.lock().unwrap_or_else(PoisonError::into_inner);
         let planned_ms = end_ms.map_or(0, |end_ms| end_ms.saturating_sub(started_ms));
         let mut limit_ms = options.timeout_ms;
-        if limit_ms == WatchOptions::default().timeout_ms {
+        if options.chosen_timeout().is_none() {
             limit_ms = limit_ms.max(planned_ms.max(0).unsigned_abs().saturating_mul(2));
         }
         Duration::from_millis(limit_ms.saturating_sub(self.elapsed_ms()))
@@ -171,6 +174,12 @@ impl Reporter {
 
     fn send(&self, event: Event) {
         self.lock_stall_timer().record(&event.kind, event.at_ms);
+        if let EventKind::Warning { problem } = &event.kind {
+            let kept = &mut lock_remainder(&self.remainder).warnings;
+            if kept.len() < MAX_KEPT_WARNINGS && !kept.contains(problem) {
+                kept.push(problem.clone());
+            }
+        }
         match &event.kind {
             kind @ (EventKind::Warning { .. } | EventKind::LookFailed { .. }) => {
                 tracing::warn!(target: TRACE_TARGET, "{kind}");

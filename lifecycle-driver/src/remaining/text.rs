@@ -43,10 +43,12 @@ pub(crate) fn unfinished_upgrade_warnings(work: &[RemainingWork]) -> Vec<Problem
     warnings.collect()
 }
 
-/// Returns a warning for each interrupted `replace` that only its user can finish.
-pub(crate) fn unfinished_replacement_warnings(work: &[RemainingWork]) -> Vec<Problem> {
+/// Returns a warning for each interrupted `replace` that has some of this work.
+pub(crate) fn unfinished_replacement_warnings<'a>(
+    work: impl Iterator<Item = &'a RemainingWork>,
+) -> Vec<Problem> {
     let mut requests: BTreeMap<&str, Vec<RemainingWork>> = BTreeMap::new();
-    for item in work.iter().filter(|it| it.kind != WorkKind::AddSuccessor) {
+    for item in work {
         if let Some(command) = &item.command {
             requests.entry(command).or_default().push(item.clone());
         }
@@ -61,11 +63,13 @@ pub(crate) fn unfinished_replacement_warnings(work: &[RemainingWork]) -> Vec<Pro
                 temporary_pool(&item.id)
             )
         });
+        let gone = of_kind(&work, WorkKind::AddSuccessor).map(|item| item.name.clone());
         Problem::warning(
             UNFINISHED_REPLACEMENT,
             "an interrupted `replace` is unfinished",
         )
         .with_evidence("not replaced", format_names(&Vec::from_iter(nodes)))
+        .with_evidence("without a successor", format_names(&Vec::from_iter(gone)))
         .with_evidence("not marked Broken", format_names(&Vec::from_iter(machines)))
         .hint(format!(
             "to finish it, run `{command}`; to end it, pass only the cluster and `--cancel`"

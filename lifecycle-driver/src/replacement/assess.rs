@@ -15,7 +15,7 @@ use super::order::{awaits_successors, order_recorded};
 use super::owner_rights::check_owners;
 use super::record::{Record, request_key};
 use super::selection::Selection;
-use super::successors::check_successors;
+use super::successors::{check_member_zones, check_successors};
 use crate::gate::{Assessment, Cause, Effect, PoolChange, Proposal, Repave, Target};
 use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_protected;
@@ -25,6 +25,7 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::text::format_names;
 use crate::preflight::constraints::unsent_constraint_errors;
 use crate::status::count;
+use crate::status::dead_nodes::sick_node_warning;
 use crate::warning_codes::{LAST_WORKING_NODE, NODE_NOT_READY, NOT_VERIFIED};
 use crate::{ClusterPreview, ObservedNode, Problem, Purpose};
 
@@ -128,8 +129,14 @@ impl<'a> Request<'a> {
         preview
             .warnings
             .extend(self.unselected_dead_members_warning(&nodes));
+        preview
+            .warnings
+            .extend(self.unselected_dead_worker_warnings(&nodes));
         let mut assessment = Assessment::of_cluster(preview, proposal, &self.env.limits);
         assessment.preview.replaces = nodes.iter().map(|node| node.name.clone()).collect();
+        if self.is_resumed() {
+            assessment.preview.remaining = facts.list_replacement_work();
+        }
         Ok(assessment)
     }
 
@@ -216,6 +223,14 @@ impl<'a> Request<'a> {
             proposal
                 .blockers
                 .extend(check_successors(&working, spec, &machines));
+        }
+
+        if proposal.blockers.is_empty() {
+            let members = (judged, &self.facts.status);
+            let problems = check_member_zones(members, spec, &machines, keeps_out).into_iter();
+            let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+            proposal.blockers.extend(errors);
+            proposal.skipped_checks.extend(warnings);
         }
         Ok(())
     }
@@ -332,6 +347,21 @@ impl<'a> Request<'a> {
         None
     }
 
+    /// Names the dead workers of the pools that also lose a working node.
+    fn unselected_dead_worker_warnings(&self, nodes: &[&ObservedNode]) -> Vec<Problem> {
+        let facts = self.facts;
+        let working = nodes
+            .iter()
+            .filter(|it| facts.is_working(it) && !facts.is_control_plane(it));
+        let dead = facts.status.nodes.iter().filter(|node| {
+            facts.is_dead(node)
+                && !self.record.selects(node)
+                && working.clone().any(|it| it.pool == node.pool)
+        });
+        dead.map(|node| sick_node_warning(&self.env.cluster, node))
+            .collect()
+    }
+
     fn unselected_dead_members_warning(&self, nodes: &[&ObservedNode]) -> Option<Problem> {
         let facts = self.facts;
         let others = facts
@@ -371,6 +401,15 @@ impl<'a> Request<'a> {
         if self.is_resumed() {
             notes.push("This resumes an interrupted replacement, and skips the nodes that it has replaced.".to_owned());
         }
+        let gone = self.record.machines_to_keep_out().map(|(node, _)| node);
+        let gone = gone.filter(|gone| nodes.iter().all(|node| node.uid != gone.uid));
+        let gone: Vec<String> = gone.map(|node| node.name.clone()).collect();
+        if !gone.is_empty() {
+            notes.push(format!(
+                "Still to be marked Broken: {}.",
+                format_names(&gone)
+            ));
+        }
         if nodes.len() > 1 {
             let names: Vec<String> = nodes.iter().map(|node| node.name.clone()).collect();
             notes.push(format!(
@@ -385,8 +424,11 @@ impl<'a> Request<'a> {
             ));
             let working = count(nodes.iter().filter(|node| self.facts.is_working(node)));
             let interval_s = self.facts.repave_interval_s(pool);
-            if working > 1 && interval_s > 0 {
-                pauses_s = pauses_s.saturating_add(interval_s.saturating_mul(working - 1));
+            let (begun, _) = self.record.split_begun(&self.facts.status);
+            let follows_working_node = begun.iter().any(|it| it.pool == pool && !it.was_dead);
+            let pauses = working.saturating_sub(u32::from(!follows_working_node));
+            if pauses > 0 && interval_s > 0 {
+                pauses_s = pauses_s.saturating_add(interval_s.saturating_mul(pauses));
                 notes.push(format!(
                     "Its repave interval of {} passes between two working nodes.",
                     duration_text(interval_s)

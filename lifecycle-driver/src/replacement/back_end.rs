@@ -62,6 +62,11 @@ pub(crate) struct ClusterFacts {
 }
 
 impl ClusterFacts {
+    pub(super) fn list_replacement_work(&self) -> Vec<crate::RemainingWork> {
+        let work = self.status.remaining.iter();
+        work.filter(|it| it.command.is_some()).cloned().collect()
+    }
+
     pub(super) fn is_control_plane(&self, node: &ObservedNode) -> bool {
         self.pools
             .get(&node.pool)

@@ -23,6 +23,7 @@ pub(super) async fn preview_cancellation(
     preview.project.clone_from(&env.project);
     preview.feasible = true;
     preview.warnings = list_warnings(facts, &read_exclusions(env, facts).await?);
+    preview.remaining = facts.list_replacement_work();
     preview.plan = crate::plan::empty_plan();
 
     let staying = list_staying_nodes(facts);

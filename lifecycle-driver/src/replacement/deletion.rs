@@ -26,6 +26,10 @@ pub(crate) fn is_refusal(error: &Error) -> bool {
 pub(crate) fn node_stays_error(node: &str, refusal: Option<&Error>) -> Error {
     let minutes = LEAVE_WITHIN_MS / 60_000;
     let error = match refusal {
+        // The user lacks a role, which the refusal's own hint names.
+        Some(refusal) if refusal.kind() == ErrorKind::Forbidden && refusal.hint().is_some() => {
+            return refusal.clone();
+        }
         Some(refusal) => Error::new(
             refusal.kind(),
             format!("the deletion of node {node} was refused"),

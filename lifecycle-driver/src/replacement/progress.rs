@@ -10,6 +10,9 @@ use crate::remaining::{RemainingWork, WorkKind, WorkState};
 use crate::status::count;
 use crate::{ObservedNode, Status};
 
+pub(crate) const FINISHED_RECORD_GOES: &str =
+    "an interrupted `replace` has finished; do not repeat it, because it would begin again";
+
 pub(crate) const FINISHED_RECORD_STAYS: &str =
     "cannot remove the record of a finished replacement; the next apply will remove it";
 

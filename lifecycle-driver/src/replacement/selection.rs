@@ -110,7 +110,14 @@ fn select_nodes(
         .with_hint(format!("pass one of these {label}"))
     };
     let is_missing = |name: &&String| !nodes.clone().any(|node| is_named(node, name));
-    if let Some(name) = options.nodes.iter().find(is_missing) {
+    // A user who extends an unfinished request repeats the names of the nodes that have gone.
+    let records = facts.records.values().filter_map(|it| it.as_record());
+    let recorded: Vec<_> = records.flat_map(|record| &record.nodes).collect();
+    let is_extension = options.nodes.iter().any(|name| !is_missing(&name));
+    let is_unknown = |name: &&String| {
+        is_missing(name) && !(is_extension && recorded.iter().any(|it| it.name == short_name(name)))
+    };
+    if let Some(name) = options.nodes.iter().find(is_unknown) {
         let known = nodes.map(|node| node.name.clone()).collect();
         return Err(not_found(format!("node \"{name}\""), "nodes", known));
     }

@@ -15,7 +15,6 @@ use super::results::{
 use super::run::{ApplyRun, DeletionRun};
 use super::verdict::{NOT_STARTED, has_succeeded};
 use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind, Subject};
-use crate::gateway::DEFAULT_MANIFEST;
 use crate::reconcile::Reporter;
 use crate::{DeletedCluster, PoolDriver, ProfileSelector};
 
@@ -131,7 +130,7 @@ pub(super) async fn apply(
         manifest: request
             .manifest
             .clone()
-            .unwrap_or_else(|| DEFAULT_MANIFEST.into()),
+            .unwrap_or_else(|| driver.gateway_manifest()),
         schedule: request.to_schedule_options()?,
     };
 

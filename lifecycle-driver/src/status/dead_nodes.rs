@@ -1,7 +1,8 @@
-//! The rule that an edit which touches no node does not wait for the nodes that were dead before it. Performs no I/O.
+//! The rule for which nodes a run does not wait, because they were dead before it. Performs no I/O.
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::{Timings, ms_of};
 use sdk_transport::message;
 
 use super::{ObservedNode, Status};
@@ -9,16 +10,41 @@ use crate::cluster_worker_access::{is_unhealthy, suggest_replacement};
 use crate::warning_codes::NODE_NOT_READY;
 use crate::{Problem, RemainingWork};
 
+/// Whether a node is not ready, and too old to be waiting for its network.
+pub(crate) fn has_stopped(node: &ObservedNode, status: &Status, timings: &Timings) -> bool {
+    let slow_start_ms = ms_of(timings.deploy.p90_s.saturating_add(timings.join.p90_s));
+    let is_young = |created_ms| status.at_ms - created_ms < slow_start_ms;
+    is_unhealthy(node) && !node.created_ms.is_some_and(is_young)
+}
+
+pub(crate) struct RunFacts<'a> {
+    pub(crate) is_edit_in_place: bool,
+    pub(crate) is_canary: bool,
+    /// The name of the pool.
+    pub(crate) control_plane: &'a str,
+    pub(crate) timings: &'a Timings,
+}
+
 /// The UIDs of the dead nodes for which a run does not wait.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeadNodes(BTreeSet<String>);
 
 impl DeadNodes {
+    /// An edit that touches no node waits for no dead node. Other runs wait for a health check to replace a worker, but
+    /// nothing replaces a member of the control plane. Without a quorum, the cluster is down, which no run excuses.
+    ///
     /// A canary must prove that its cluster is healthy, and an unfinished update may itself have caused the fault.
-    pub(crate) fn before_edit(status: &Status, is_canary: bool) -> Self {
+    pub(crate) fn before_run(status: &Status, run: &RunFacts<'_>) -> Self {
         let is_updating = status.remaining.iter().any(RemainingWork::changes_nodes);
+        let members = || status.pool(run.control_plane);
+        let has_quorum = 2 * members().filter(|it| it.ready).count() > members().count();
+        let is_dead_member = |node: &ObservedNode| {
+            has_quorum && node.pool == run.control_plane && has_stopped(node, status, run.timings)
+        };
+
         let dead = status.nodes.iter().filter(|node| is_unhealthy(node));
-        let dead = dead.filter(|_| !is_canary && !is_updating);
+        let dead = dead.filter(|node| run.is_edit_in_place || is_dead_member(node));
+        let dead = dead.filter(|_| !run.is_canary && !is_updating);
         Self(dead.map(|node| node.uid.clone()).collect())
     }
 

@@ -64,6 +64,12 @@ impl MachineFailures {
         let mut reasons = BTreeMap::new();
         for machine in newly_failed_machines(before, now) {
             let reason = self.find_failure_reason(machine).await;
+            // A machine that is marked Broken after its release has failed no deployment.
+            let mut earlier = before.machines.iter();
+            let was_released = earlier.any(|it| it.system_id == machine.system_id && it.back);
+            if was_released && machine.status == MachineStatus::Broken {
+                self.failures.remove(&machine.hostname);
+            }
             reasons.insert(machine.system_id.clone(), reason);
         }
 

@@ -242,7 +242,7 @@ impl Status {
     #[doc(hidden)]
     #[must_use]
     pub fn replacement_warnings(&self) -> Vec<Problem> {
-        unfinished_replacement_warnings(&self.remaining)
+        unfinished_replacement_warnings(self.remaining.iter())
     }
 
     /// Whether Palette reports that a pool still lacks a node.

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, DrainBy, DrainState, Machine, Millis, Node, Owner, PcgObs, Policy,
-    PoolSpec, Subnet, Timings, Tri, World, ms_of,
+    PoolRole, PoolSpec, Subnet, Timings, Tri, World, ms_of,
 };
 use palette_client::Gateway;
 
+use super::dead_nodes::has_stopped;
 use super::{ObservedNode, Status};
 
 /// Returns the cluster's current specification, based on `target` so that the engine sees only real differences.
@@ -181,6 +182,12 @@ fn to_planner_node(
             None => status.at_ms - pause_ms,
         });
         node.ready_since_ms = Some(node.created_ms);
+    }
+
+    // A health check replaces a dead worker, which is therefore planned like a node that is being created.
+    let is_member = pool.is_some_and(|pool| pool.role == PoolRole::ControlPlane);
+    if is_member && has_stopped(observed, status, timings) {
+        node.joined_ms = Some(node.created_ms);
     }
 
     if observed.is_deleting() {

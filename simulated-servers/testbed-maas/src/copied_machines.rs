@@ -33,6 +33,35 @@ impl State {
         }
     }
 
+    /// Adds a large machine to each zone in which the default resource pool has only one for a control plane.
+    ///
+    /// An update binds each new control-plane node to a zone, so the recorded machines leave it no spare in two zones.
+    pub(crate) fn add_control_plane_spares(&mut self) {
+        let is_suitable = |node: &&Node| {
+            node.is_machine()
+                && node.status() == Status::Ready
+                && self.pool_name(node) == "default"
+                && node.number_field("cpu_count") >= 4.0
+        };
+        let suitable: Vec<Node> = self.nodes.iter().filter(is_suitable).cloned().collect();
+        let Some(large) = suitable.iter().find(|node| node.hostname() == "node19") else {
+            return;
+        };
+
+        // New objects keep the IDs that they get in the recorded region, to which stored data refers.
+        let ahead = self.sequences.far_ahead();
+        let recorded = std::mem::replace(&mut self.sequences, ahead);
+        for zone in suitable.iter().map(|node| node.zone) {
+            if suitable.iter().filter(|it| it.zone == zone).count() == 1 {
+                let number = self.nodes.iter().filter(|node| node.is_machine()).count() + 1;
+                let mut spare = self.copy_machine(large, number);
+                spare.zone = zone;
+                self.nodes.push(spare);
+            }
+        }
+        self.sequences = recorded;
+    }
+
     fn copy_machine(&mut self, original: &Node, number: usize) -> Node {
         let mut node = original.clone();
         node.set("system_id", self.new_system_id());

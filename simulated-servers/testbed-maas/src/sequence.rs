@@ -17,6 +17,15 @@ impl Sequences {
         }
     }
 
+    /// Returns sequences whose values these reach only after a million IDs, or never.
+    pub(crate) fn far_ahead(&self) -> Self {
+        let last = self.last.iter();
+        Self {
+            last: last.map(|(noun, last)| (*noun, last + 1_000_000)).collect(),
+            rng: self.rng.clone().fork(),
+        }
+    }
+
     /// Makes a sequence continue after this number.
     pub(crate) fn continue_after(&mut self, noun: &'static str, number: u64) {
         let last = self.last.entry(noun).or_insert(0);

@@ -42,7 +42,7 @@ struct Arguments {
     /// JSON file with additional MAAS objects, keyed by API path: {"zones/": [{"name": "attic"}]}
     #[arg(long)]
     objects: Option<PathBuf>,
-    /// Start without the recorded faults: all machines work, the rack controller can serve DHCP, and a boot source exists
+    /// Start without the recorded faults: all machines work, the rack controller can serve DHCP, a boot source exists, and each zone has a spare for a control plane
     #[arg(long)]
     healthy: bool,
     /// Make Palette do everything that public sources say of a real one

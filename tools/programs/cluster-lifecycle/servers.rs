@@ -210,6 +210,7 @@ impl Servers {
             Some(_) => None,
             None => Some(
                 Testbed::builder()
+                    .healthy(true)
                     .speed(speed.unwrap_or(1.0))
                     .virtual_time(speed.is_none())
                     .start()

@@ -254,7 +254,7 @@ async fn summarize_inventory(servers: &Servers) -> Result<String, ExitReason> {
         .count();
     let version = servers.maas.version().await?.version;
     Ok(format!(
-        "{} machines, {ready} of them Ready, recorded from a real MAAS {version}",
+        "{} machines, {ready} of them Ready, copied from a real MAAS {version}",
         machines.len()
     ))
 }

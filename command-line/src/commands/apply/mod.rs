@@ -17,8 +17,9 @@ use sdk_transport::Error;
 
 use self::front_end::FrontEnd;
 use self::review::Review;
+use crate::commands::hooks::{self, HookArgs};
 use crate::commands::plan::{self, PlanArguments};
-use crate::commands::pools::{self, HookArgs};
+use crate::commands::pools;
 use crate::commands::service_machines::parse_timeout;
 use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::help::APPROVAL_OPTIONS;
@@ -126,7 +127,7 @@ pub(crate) async fn apply_documents(
     }
 
     let configure = |driver| {
-        let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
+        let driver = hooks::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
             .ignore_validation(arguments.ignore_blockers)

@@ -9,7 +9,7 @@ use sdk_transport::Error;
 use super::{DeleteArguments, to_document_result};
 use crate::args::DocumentKind;
 use crate::commands::gateway::resolve_gateway_name;
-use crate::commands::pools::{self, HookArgs};
+use crate::commands::hooks::{HookArgs, add_shell_hooks_to_pool_driver};
 use crate::commands::status::fetch_status;
 use crate::context::api_clients;
 use crate::input::deletion_operands::{
@@ -281,7 +281,7 @@ impl DeleteArguments {
             kind,
             document,
             profile,
-            driver: pools::add_shell_hooks_to_pool_driver(self.wait.limit(driver), &hooks),
+            driver: add_shell_hooks_to_pool_driver(self.wait.limit(driver), &hooks),
         };
         Ok((resource, snapshot))
     }

@@ -3,19 +3,16 @@
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyDriver, AnyOutcome, AnyPreview, DocumentKind};
-use lifecycle_driver::{Driver, PlanView};
+use lifecycle_driver::{AppliedCluster, Driver, Operation, PlanView, SavedPlan};
 use sdk_transport::Error;
 
 use crate::commands::plan::set_target;
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::context::driver_selection::BackendArgs;
-use crate::help::APPROVAL_OPTIONS;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::document_results::DocumentResult;
-use crate::output::plan_text::log_plan;
-use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, print_plans, shows_all};
-use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::{Attempt, prompt_for_plan_approval};
+use crate::output::plans::shows_all;
+use crate::output::progress::LogArgs;
 
 #[derive(Args, Debug)]
 pub(crate) struct ResizeArguments {
@@ -24,16 +21,49 @@ pub(crate) struct ResizeArguments {
     name: String,
     /// New number of nodes: 1 or 3
     size: u32,
-    /// Skip the confirmation prompt
-    #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
-    yes: bool,
-    /// Show the plan without changing anything
-    #[arg(long, help_heading = APPROVAL_OPTIONS)]
-    dry_run: bool,
+    #[command(flatten)]
+    approval: ApprovalArgs,
     #[command(flatten)]
     wait: TimeoutArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
+}
+
+struct Resize<'a> {
+    invocation: &'a Invocation,
+    driver: Driver,
+    name: &'a str,
+    size: u32,
+}
+
+impl Change for Resize<'_> {
+    type Preview = AnyPreview;
+    type Outcome = AppliedCluster;
+
+    const NEEDS_PLAN: bool = true;
+
+    async fn preview(&self) -> Result<AnyPreview, Error> {
+        Ok(self
+            .driver
+            .preview_resize_gateway(self.name, self.size)
+            .await?
+            .into())
+    }
+
+    fn review(&self, preview: &AnyPreview) -> Result<Review, Error> {
+        let view = build_gateway_view(self.invocation, &self.driver, preview)?;
+        let prompt = "Resize the gateway? It cannot shrink again.";
+        Ok(Review::of(
+            preview,
+            view,
+            preview.has_work().then_some(prompt),
+        ))
+    }
+
+    fn start(&self, plan: Option<&SavedPlan>) -> Result<Operation<AppliedCluster>, Error> {
+        let driver = plan.into_iter().fold(self.driver.clone(), Driver::plan);
+        Ok(driver.resize_gateway(self.name, self.size))
+    }
 }
 
 pub(super) async fn run(
@@ -42,40 +72,24 @@ pub(super) async fn run(
 ) -> Result<(), ExitReason> {
     let config = invocation.resolve_api_config()?;
     let name = &super::resolve_gateway_name(&config.palette_client()?, &arguments.name).await?;
-    let mut driver = arguments.wait.limit_palette(config.palette_driver()?);
     let size = arguments.size;
+    let resize = Resize {
+        invocation,
+        driver: arguments.wait.limit_palette(config.palette_driver()?),
+        name,
+        size,
+    };
+    let preview = resize.preview().await?;
+    let has_work = preview.has_work();
+    let Some(resized) = review_and_run(invocation, arguments.approval, &resize, preview).await?
+    else {
+        return Ok(());
+    };
 
-    let preview = AnyPreview::from(driver.preview_resize_gateway(name, size).await?);
-    let mut view = build_gateway_view(invocation, &driver, &preview)?;
-    if arguments.dry_run || !preview.feasible() {
-        let code = u8::from(!preview.feasible());
-        return print_plans(
-            invocation,
-            vec![DocumentResult::named("gateway", name, Ok(preview))],
-            &[view],
-            code,
-        );
-    }
-    omit_need_for_maas(&mut view);
-    log_plan(&view);
-
-    if preview.has_work() && !arguments.yes {
-        fail_if_maas_is_needed(&preview)?;
-        prompt_for_plan_approval(
-            "Resize the gateway? It cannot shrink again.",
-            Attempt::First,
-        )
-        .await?;
-    }
-    if let Some(plan) = preview.agreement() {
-        driver = driver.plan(plan);
-    }
-
-    let resized = run_with_progress(invocation, driver.resize_gateway(name, size)).await?;
     invocation
         .output
         .print_value(name, &AnyOutcome::from(resized))?;
-    if preview.has_work() {
+    if has_work {
         log!("Set `size: {size}` in your gateway document, or the next `apply` will fail.");
     }
     Ok(())

@@ -1,27 +1,25 @@
 //! `palette-maas gateway upgrade`: installs the available updates of a gateway.
 
+use std::fmt;
+
 use clap::Args;
-use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::any::AnyPreview;
+use lifecycle_driver::{AppliedCluster, ApplyOptions, Driver, Operation, SavedPlan};
+use sdk_transport::Error;
+use serde::Serialize;
 
 use super::resize::build_gateway_view;
+use crate::commands::review::{ApprovalArgs, Change, Review, review_and_run};
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::plan_text::log_plan;
-use crate::output::plans::fail_if_maas_is_needed;
-use crate::output::progress::run_with_progress;
-use crate::output::prompt_for_confirmation;
+use crate::output::document_results::is_human_readable_format;
 
 #[derive(Args, Debug)]
 pub(crate) struct UpgradeArguments {
     /// Name of the gateway
     name: String,
-    /// Show the changes without installing them
-    #[arg(long)]
-    dry_run: bool,
-    /// Skip the confirmation prompt
-    #[arg(short, long)]
-    yes: bool,
+    #[command(flatten)]
+    approval: ApprovalArgs,
     /// Start even if no spare machine is free and the upgrade must wait. Safety checks still apply
     #[arg(long)]
     ignore_blockers: bool,
@@ -29,73 +27,109 @@ pub(crate) struct UpgradeArguments {
     wait: TimeoutArgs,
 }
 
+#[derive(Serialize)]
+struct UpgradePreview {
+    #[serde(flatten)]
+    preview: AnyPreview,
+    /// The packs and values that change.
+    updates: Vec<String>,
+}
+
+impl fmt::Display for UpgradePreview {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.preview.fmt(f)
+    }
+}
+
+struct Upgrade<'a> {
+    invocation: &'a Invocation,
+    arguments: &'a UpgradeArguments,
+    driver: Driver,
+}
+
+impl Change for Upgrade<'_> {
+    type Preview = UpgradePreview;
+    type Outcome = AppliedCluster;
+
+    const NEEDS_PLAN: bool = true;
+
+    async fn preview(&self) -> Result<UpgradePreview, Error> {
+        let name = &self.arguments.name;
+        let palette = self
+            .invocation
+            .resolve_api_config()?
+            .palette_client()?
+            .tenant();
+        let gateway = palette.gateways().find(name).await?;
+        let updates = match &*gateway.spec.spectro_cluster_uid {
+            "" => Vec::new(),
+            cluster => palette.cluster(cluster).describe_profile_updates().await?,
+        };
+        let preview = self.driver.preview_upgrade_gateway(name).await?.into();
+        Ok(UpgradePreview { preview, updates })
+    }
+
+    fn review(&self, upgrade: &UpgradePreview) -> Result<Review, Error> {
+        let has_updates = !upgrade.updates.is_empty();
+        if has_updates && !self.prints_updates() {
+            log!("Available updates for gateway \"{}\":", self.arguments.name);
+            upgrade.updates.iter().for_each(|line| log!("  {line}"));
+        }
+
+        let view = build_gateway_view(self.invocation, &self.driver, &upgrade.preview)?;
+        let prompt = "Upgrade the gateway? Palette may replace the gateway's nodes.";
+        let mut review = Review::of(&upgrade.preview, view, has_updates.then_some(prompt));
+        review.is_feasible |= self.arguments.ignore_blockers;
+        Ok(review)
+    }
+
+    fn start(&self, plan: Option<&SavedPlan>) -> Result<Operation<AppliedCluster>, Error> {
+        let options = ApplyOptions::new().ignore_blockers(self.arguments.ignore_blockers);
+        let driver = plan.into_iter().fold(self.driver.clone(), Driver::plan);
+        Ok(driver.upgrade_gateway(&self.arguments.name, &options))
+    }
+}
+
+impl Upgrade<'_> {
+    /// The updates are a part of a dry run's result.
+    fn prints_updates(&self) -> bool {
+        self.arguments.approval.dry_run && is_human_readable_format(self.invocation)
+    }
+}
+
 pub(super) async fn run(
     invocation: &Invocation,
     arguments: UpgradeArguments,
 ) -> Result<(), ExitReason> {
-    let name = &arguments.name;
-    let config = invocation.resolve_api_config()?;
-    let palette = config.palette_client()?.tenant();
-    let gateway = palette.gateways().find(name).await?;
-    let updates = match &*gateway.spec.spectro_cluster_uid {
-        "" => Vec::new(),
-        cluster => palette.cluster(cluster).describe_profile_updates().await?,
+    let (name, output) = (&arguments.name, &invocation.output);
+    let is_text = is_human_readable_format(invocation);
+    let driver = invocation.resolve_api_config()?.palette_driver()?;
+    let upgrade = Upgrade {
+        invocation,
+        arguments: &arguments,
+        driver: arguments.wait.limit_palette(driver),
     };
-    let has_updates = !updates.is_empty();
-    if has_updates {
-        show_updates(invocation, &arguments, updates)?;
+
+    let planned = upgrade.preview().await?;
+    if planned.updates.is_empty() && planned.preview.feasible() {
+        if !planned.preview.has_work() {
+            log!("Gateway \"{name}\" is up to date.");
+            return if is_text {
+                Ok(())
+            } else {
+                output.print_value(name, &planned)
+            };
+        }
+        log!("Gateway \"{name}\" is being upgraded.");
+    } else if upgrade.prints_updates() {
+        log!("Available updates for gateway \"{name}\":");
+        output.print_lines(planned.updates.iter().cloned())?;
     }
 
-    let mut driver = arguments.wait.limit_palette(config.palette_driver()?);
-    let preview = AnyPreview::from(driver.preview_upgrade_gateway(name).await?);
-    if has_updates {
-        log_plan(&build_gateway_view(invocation, &driver, &preview)?);
-    } else {
-        log_state(name, preview.has_work());
-    }
-    if !preview.feasible() && !arguments.ignore_blockers {
-        return Err(ExitReason::Exit(1));
-    }
-    if arguments.dry_run || !preview.has_work() {
-        return Ok(());
-    }
-
-    if has_updates && !arguments.yes {
-        fail_if_maas_is_needed(&preview)?;
-        prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
-            .await?;
-    }
-    if let Some(plan) = preview.agreement() {
-        driver = driver.plan(plan);
-    }
-
-    let options = ApplyOptions::new().ignore_blockers(arguments.ignore_blockers);
-    run_with_progress(invocation, driver.upgrade_gateway(name, &options)).await?;
-    log!("Gateway \"{name}\" is running.");
-    Ok(())
-}
-
-/// The updates are the result of a dry run, so it prints them in the selected output format.
-fn show_updates(
-    invocation: &Invocation,
-    arguments: &UpgradeArguments,
-    updates: Vec<String>,
-) -> Result<(), ExitReason> {
-    log!("Available updates for gateway \"{}\":", arguments.name);
-    if arguments.dry_run {
-        return invocation.output.print_lines(updates.into_iter());
-    }
-    for line in &updates {
-        log!("  {line}");
+    match review_and_run(invocation, arguments.approval, &upgrade, planned).await? {
+        Some(upgraded) if !is_text => output.print_value(name, &upgraded)?,
+        Some(_) => log!("Gateway \"{name}\" is running."),
+        None => {}
     }
     Ok(())
-}
-
-fn log_state(name: &str, is_upgrading: bool) {
-    let state = if is_upgrading {
-        "being upgraded"
-    } else {
-        "up to date"
-    };
-    log!("Gateway \"{name}\" is {state}.");
 }

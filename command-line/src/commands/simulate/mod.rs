@@ -20,7 +20,7 @@ use crate::context::api_clients::{ApiConfig, non_empty_env_var};
 use crate::context::guarded_requests::request_simulator_stop;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
-use crate::output::shell_exports_and_hooks::Shell;
+use crate::output::shell_exports::Shell;
 use background_process::BackgroundProcess;
 
 const SIMULATION: &str = "Simulation options";

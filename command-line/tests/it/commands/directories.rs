@@ -39,7 +39,7 @@ async fn clusters_that_fit_only_one_at_a_time_are_both_refused() {
             &file,
             &shell
                 .read(&file)
-                .replace(workers, &workers.replace('1', "2")),
+                .replace(workers, &workers.replace('1', "3")),
         );
         shell.succeed(&format!("plan {file}")).await;
     }

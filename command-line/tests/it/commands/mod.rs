@@ -8,12 +8,15 @@ mod directories;
 mod doctor;
 mod first_day;
 mod gateway;
+#[cfg(unix)]
+mod hooks;
 mod init;
 mod login;
 mod manifests;
 mod plan;
 mod region_snapshot;
 mod repair;
+mod run_options;
 mod saved_plans;
 mod scale;
 mod service_machines;

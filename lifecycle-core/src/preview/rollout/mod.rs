@@ -716,7 +716,7 @@ impl Cluster {
                 let node = world.names().node_name(id, &node.id);
                 args.set(arg::HOSTNAME, node);
                 let message = format!("the rolling update is blocked: {node} is not ready");
-                (Code::Stuck, message, "repair the node")
+                (Code::Stuck, message, "repair the node, or replace it first")
             };
             let finding = finding(code, &cluster_pool_key(id, name), message, hint);
             Some(finding.args(args))

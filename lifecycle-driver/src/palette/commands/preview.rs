@@ -22,6 +22,7 @@ use crate::palette::plan::update::{blockers_with_source_positions, build_update_
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::ClusterState;
 use crate::plan::preview::workload_downtime_s;
+use crate::reconcile::on_heap;
 use crate::remaining::RemainingWork;
 use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
@@ -37,12 +38,12 @@ pub(crate) fn assess_apply<'a>(
             return Ok(Assessment::rejected(name, error));
         }
 
-        let (scoped, found) = find_cluster_and_project(context, name).await?;
+        let (scoped, found) = on_heap(|| find_cluster_and_project(context, name)).await?;
         let mut assessed = match found {
             Some(found) if found.state() == ClusterState::Deleting => {
                 Assessment::rejected(name, cluster_deleting_error(name))
             }
-            Some(found) => assess_existing_cluster(&scoped, source, &found.uid).await?,
+            Some(found) => on_heap(|| assess_existing_cluster(&scoped, source, &found.uid)).await?,
             None => plan_creation(&scoped, source)
                 .await
                 .assess(&scoped, source.document)?,
@@ -57,7 +58,7 @@ pub(crate) async fn assess_existing_cluster(
     source: DocumentRef<'_>,
     uid: &str,
 ) -> Result<Assessment<ClusterPreview>, Error> {
-    let plan = build_update_plan(context, source, uid).await?;
+    let plan = on_heap(|| build_update_plan(context, source, uid)).await?;
     let mut proposed = ProposedUpdate::new(plan, source);
     let mut result = ClusterPreview {
         changes: proposed.diff.changes.to_changes(),

@@ -230,6 +230,9 @@ impl Resize {
                 }
                 warning => preview.warnings.extend(warning),
             }
+            if !self.is_gateway {
+                preview.warn_about_sick_nodes(&self.status.nodes);
+            }
         }
 
         Ok(Assessment::of_cluster(preview, proposal, &context.limits))
@@ -240,6 +243,19 @@ impl Resize {
         count(status.pool(&self.pool)) == self.size
             && status.pool(&self.pool).all(is_ready_and_staying)
             && awaited_without_document(status).is_empty()
+    }
+
+    /// Returns `(percent, ready nodes, size)` of the pool. A pool that shrinks advances with each node that has gone.
+    fn progress(&self, status: &Status) -> (u8, u32, u32) {
+        let timings = &self.context.policy.timings;
+        let (percent, ready, size) = status.progress(self.size, timings, |it| it.pool == self.pool);
+        let surplus = |status: &Status| count(status.pool(&self.pool)).saturating_sub(size);
+        let percent = match surplus(&self.status) {
+            _ if self.is_resized(status) => 100,
+            0 => percent,
+            first => u8::try_from(95 * first.saturating_sub(surplus(status)) / first).unwrap_or(95),
+        };
+        (percent, ready, size)
     }
 
     /// Palette chooses which nodes to remove, so every machine of a shrinking pool is a candidate.
@@ -338,10 +354,12 @@ impl Resize {
         report: &Reporter,
     ) -> Result<Status, Error> {
         let context = &self.context;
+        let reported = Mutex::new((0, 0, 0));
         let poll = || async {
             let mut watch = watch.lock().await;
             let status = watch.poll(Some(report)).await?;
             watch.fail_if_ended(&status)?;
+            report.report_progress(&mut *reported.lock().await, self.progress(&status));
             if is_done(&status) {
                 return Ok(ControlFlow::Break(Ok(status)));
             }

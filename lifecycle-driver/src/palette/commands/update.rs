@@ -29,6 +29,7 @@ use crate::palette::plan::update::{PlannedChanges, build_bound_plan};
 use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use crate::plan::binding::concurrent_change_warning;
+use crate::reconcile::on_heap;
 use crate::reconcile::{Reporter, Supervisor, retry};
 use crate::{AppliedCluster, DocumentRef, EventKind, Figure, Operation, Problem, Status};
 
@@ -126,20 +127,18 @@ async fn run_update(
         }
         let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
         warnings.extend(end_replacements(&reconciler, &diff.status, report).await);
+        warnings.extend(reconciler.warn_of_dead_nodes(&diff.status, report));
         warnings.extend(concurrent_change_warning(name, &diff.changes.left));
         return Ok(done(diff.status, warnings));
     }
 
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
     report.set_eta(preview.plan.duration_p50_s);
-    reconciler.run(report).await?;
+    on_heap(|| reconciler.run(report)).await?;
 
     let mut warnings = end_records(&reconciler, &diff, has_approval, report).await;
     warnings.extend(end_replacements(&reconciler, &reconciler.watch.last, report).await);
-    for warning in reconciler.dead_node_warnings() {
-        report.warn(warning.clone());
-        warnings.push(warning);
-    }
+    warnings.extend(reconciler.warn_of_dead_nodes(&reconciler.watch.last, report));
     warnings.extend(reconciler.concurrent_change);
     reconciler.watch.fail_if_packs_failed()?;
 
@@ -243,10 +242,15 @@ pub(crate) fn start_apply(
     Operation::start(supervisor, |report| async move {
         let source = DocumentRef::from((&document, &positions));
         reject_unusable_document(source)?;
-        let (context, found) = find_cluster_and_project(&context, source.name()).await?;
+        let (context, found) =
+            on_heap(|| find_cluster_and_project(&context, source.name())).await?;
         let mut applied = match found {
-            Some(found) => apply_as_update(&context, source, found, consent, &report).await?,
-            None => create_or_update_cluster(&context, source, consent, &report).await?,
+            Some(found) => {
+                on_heap(|| apply_as_update(&context, source, found, consent, &report)).await?
+            }
+            None => {
+                on_heap(|| create_or_update_cluster(&context, source, consent, &report)).await?
+            }
         };
         applied.duration_s = report.duration_s();
         Ok(applied)
@@ -262,18 +266,20 @@ async fn create_or_update_cluster(
 ) -> Result<AppliedCluster, Error> {
     let document = source.document;
     let ignores_blockers = consent.ignores_blockers;
-    let error = match submit_new_cluster(context, source, ignores_blockers, report).await {
-        Ok((uid, permit)) => {
-            let (status, warnings) =
-                wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
-                    .await?;
-            return Ok(AppliedCluster {
-                warnings,
-                ..build_apply_result(&document.name, uid, status)
-            });
-        }
-        Err(error) => error,
-    };
+    let error =
+        match on_heap(|| submit_new_cluster(context, source, ignores_blockers, report)).await {
+            Ok((uid, permit)) => {
+                let (status, warnings) = on_heap(|| {
+                    wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
+                })
+                .await?;
+                return Ok(AppliedCluster {
+                    warnings,
+                    ..build_apply_result(&document.name, uid, status)
+                });
+            }
+            Err(error) => error,
+        };
 
     let is_taken =
         error.code() == Code::NameTaken.as_str() || error.kind() == ErrorKind::AlreadyExists;
@@ -285,7 +291,7 @@ async fn create_or_update_cluster(
     let is_missing = |found: &Result<_, Error>| matches!(found, Ok(None));
     let find = || find_cluster(&context.palette, &document.name);
     match retry(&context.clock, &context.watch, None, is_missing, find).await? {
-        Some(found) => apply_as_update(context, source, found, consent, report).await,
+        Some(found) => on_heap(|| apply_as_update(context, source, found, consent, report)).await,
         None => Err(error),
     }
 }
@@ -314,7 +320,7 @@ async fn apply_as_update(
         return Err(cluster_deleting_error(name));
     }
     report.report_step(format!("{name} (cluster): reading current state"));
-    update_when_created(context, source, &found.uid, consent, report).await
+    on_heap(|| update_when_created(context, source, &found.uid, consent, report)).await
 }
 
 /// Updates a cluster. If Palette is still creating it, waits for that first.
@@ -325,17 +331,18 @@ pub(crate) async fn update_when_created(
     consent: Consent,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
-    let admitted = admit_update(context, source, uid, consent, None).await?;
+    let admitted = on_heap(|| admit_update(context, source, uid, consent, None)).await?;
     if admitted.outcome.is_ok() {
-        return run_update(context, source, admitted, consent, report).await;
+        return on_heap(|| run_update(context, source, admitted, consent, report)).await;
     }
 
     let approval = Approval::for_creation(consent.ignores_blockers);
     let AdmittedUpdate { diff, permit, .. } = admitted;
     let mut reconciler =
         UpdateReconciler::for_resumed_creation(context, source, &diff, approval, permit);
-    reconciler.run(report).await?;
+    on_heap(|| reconciler.run(report)).await?;
 
-    let admitted = admit_update(context, source, uid, consent, Some(&reconciler.binding)).await?;
-    run_update(context, source, admitted, consent, report).await
+    let admitted =
+        on_heap(|| admit_update(context, source, uid, consent, Some(&reconciler.binding))).await?;
+    on_heap(|| run_update(context, source, admitted, consent, report)).await
 }

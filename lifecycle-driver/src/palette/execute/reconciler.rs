@@ -44,10 +44,11 @@ use crate::plan::operation_plan::plan_changed_error;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
+use crate::reconcile::on_heap;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::Status;
 use crate::status::canary::CanaryWatch;
-use crate::status::dead_nodes::DeadNodes;
+use crate::status::dead_nodes::{DeadNodes, RunFacts};
 use crate::status::node_attempts::NodeAttempts;
 use crate::{Change, DocumentRef, Problem};
 
@@ -135,9 +136,13 @@ impl<'a> UpdateReconciler<'a> {
         let binding = UpdateBinding::new(diff);
         let mut goal = UpdateGoal::for_update(diff);
         goal.ignores_pending_repave = !binding.may_cause_repave();
-        if !diff.changes.steps.is_empty() && !diff.changes.needs_maas() {
-            goal.dead_nodes = DeadNodes::before_edit(status, context.limits.is_canary);
-        }
+        let run = RunFacts {
+            is_edit_in_place: !diff.changes.steps.is_empty() && !diff.changes.needs_maas(),
+            is_canary: context.limits.is_canary,
+            control_plane: &source.document.control_plane.name,
+            timings: &context.policy.timings,
+        };
+        goal.dead_nodes = DeadNodes::before_run(status, &run);
 
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
@@ -260,9 +265,12 @@ impl<'a> UpdateReconciler<'a> {
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
-    pub(crate) fn dead_node_warnings(&self) -> Vec<Problem> {
-        let dead = &self.goal.dead_nodes;
-        dead.to_warnings(self.source.name(), &self.watch.last)
+    pub(crate) fn warn_of_dead_nodes(&self, status: &Status, report: &Reporter) -> Vec<Problem> {
+        let warnings = self.goal.dead_nodes.to_warnings(self.source.name(), status);
+        for warning in &warnings {
+            report.warn(warning.clone());
+        }
+        warnings
     }
 
     pub(crate) fn is_complete(&self, status: &Status) -> bool {
@@ -682,9 +690,9 @@ impl Reconciler for UpdateReconciler<'_> {
             let uid = &self.watch.uid;
             let (context, binding) = (self.context, &self.binding);
             let plan = if !may_proceed && self.rechecks.is_in_sync() {
-                build_routine_plan(context, self.source, uid, binding, status).await
+                on_heap(|| build_routine_plan(context, self.source, uid, binding, status)).await
             } else {
-                build_bound_plan(context, self.source, uid, Some(binding)).await
+                on_heap(|| build_bound_plan(context, self.source, uid, Some(binding))).await
             };
             observation.plan = match plan {
                 Ok(plan) => Some(Box::new(plan)),

@@ -7,7 +7,7 @@ use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::store::replacement_record::{read_records, store_record};
 use crate::plan::approval::approval_not_saved_warning;
 use crate::reconcile::Reporter;
-use crate::replacement::progress::FINISHED_RECORD_STAYS;
+use crate::replacement::progress::{FINISHED_RECORD_GOES, FINISHED_RECORD_STAYS};
 
 pub(crate) async fn remove_finished_records(
     watch: &ClusterWatch<'_>,
@@ -21,6 +21,7 @@ pub(crate) async fn remove_finished_records(
             let current = read_records(&cluster.get().await?.metadata);
             if current.get(key) == replacements.records.get(key) {
                 store_record(&cluster, key, None).await?;
+                report.report_step(FINISHED_RECORD_GOES);
             }
             Ok::<(), Error>(())
         };

@@ -38,7 +38,7 @@ pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation
     let name = name.to_owned();
     let supervisor =
         Supervisor::new("delete_gateway", &name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
+    Operation::start_keeping_warnings(supervisor, |report| async move {
         run_gateway_deletion(&context, &name, &report).await
     })
     .map(DeletedCluster::check_released)
@@ -217,6 +217,7 @@ async fn run_gateway_deletion(
         }
     };
     Ok(DeletedCluster {
+        warnings: Vec::new(),
         name: name.to_owned(),
         uid: Some(uid),
         duration_s: report.duration_s(),

@@ -45,6 +45,8 @@ use crate::palette::store::packs::published_packs;
 use crate::palette::store::schedules::to_os_patch_policy;
 use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
+use crate::reconcile::on_heap;
+use crate::reconcile::operation::HasWarnings;
 use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
 use crate::{Change, Created, MAAS_UNCHECKED, Operation, Problem, Resource};
 
@@ -66,6 +68,15 @@ pub struct InstalledGateway {
     /// The changes made to a gateway that was already installed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<Change>,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for InstalledGateway {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl fmt::Display for InstalledGateway {
@@ -90,13 +101,14 @@ pub(crate) fn start_gateway_install(
     let positions = positions.clone();
     let supervisor =
         Supervisor::new("apply", &gateway.name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
+    Operation::start_keeping_warnings(supervisor, |report| async move {
         let empty_values = empty_value_errors(&gateway, &positions);
         if !empty_values.is_empty() {
             return Err(problems_to_error(&empty_values));
         }
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
-        run_gateway_install(&context, &gateway, &positions, &manifest, consent, &report).await
+        on_heap(|| run_gateway_install(&context, &gateway, &positions, &manifest, consent, &report))
+            .await
     })
 }
 
@@ -194,7 +206,7 @@ async fn run_gateway_install(
     let name = &document.name;
     report.report_step(format!("{name} (gateway): reading current state"));
     let (found, bootstrap, permit) =
-        admit_installation(context, document, positions, consent, report).await?;
+        on_heap(|| admit_installation(context, document, positions, consent, report)).await?;
 
     let mut gateway = match found {
         Some(gateway) => {
@@ -229,7 +241,7 @@ async fn run_gateway_install(
             .share_with_projects(maas.is_some_and(|maas| maas.share_with_projects));
         let own = gateway.metadata.name;
         let own_uid = gateway.metadata.uid;
-        match create_gateway_account(&handle, &options).await {
+        match on_heap(|| create_gateway_account(&handle, &options)).await {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 let other = find_gateway(&context.palette, &document.name).await?;
                 gateway = other.ok_or(error)?;
@@ -263,7 +275,8 @@ async fn run_gateway_install(
         if context.maas.is_unknown() {
             let cluster = to_cluster_document(document);
             let account = &gateway.spec.cloud_account_uid;
-            let problems = check_placements_of_new_cluster(context, &cluster, account).await;
+            let problems =
+                on_heap(|| check_placements_of_new_cluster(context, &cluster, account)).await;
             fail_or_warn(problems, (&cluster, positions).into(), report)?;
         }
 
@@ -306,8 +319,8 @@ async fn run_gateway_install(
     }
 
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
-    let mut stored = fetch_cluster(context, cluster_uid).await?;
-    let (context, warnings) = &compare_fixed_values(context, document, &stored).await;
+    let mut stored = on_heap(|| fetch_cluster(context, cluster_uid)).await?;
+    let (context, warnings) = &on_heap(|| compare_fixed_values(context, document, &stored)).await;
     for warning in warnings {
         report.warn(warning.clone().with_position(positions));
     }
@@ -332,14 +345,16 @@ async fn run_gateway_install(
         .await?;
 
         let ignores_blockers = consent.ignores_blockers;
-        wait_for_creation(
-            context,
-            &cluster,
-            cluster_uid,
-            ignores_blockers,
-            permit,
-            report,
-        )
+        on_heap(|| {
+            wait_for_creation(
+                context,
+                &cluster,
+                cluster_uid,
+                ignores_blockers,
+                permit,
+                report,
+            )
+        })
         .await
         .map(|(status, _)| status)?;
     }
@@ -347,10 +362,12 @@ async fn run_gateway_install(
     cluster.control_plane.size = document.size;
     let scoped = bind_saved_plan_to_cluster(context, &cluster);
     let source = (&cluster, positions).into();
-    let updated = update_when_created(&scoped, source, cluster_uid, consent, report).await?;
+    let updated =
+        on_heap(|| update_when_created(&scoped, source, cluster_uid, consent, report)).await?;
 
     let gateway = Box::pin(wait_until_gateway_running(context, &handle, name, report)).await?;
     Ok(InstalledGateway {
+        warnings: Vec::new(),
         name: gateway.metadata.name,
         uid: gateway.metadata.uid,
         cluster_uid: gateway.spec.spectro_cluster_uid,

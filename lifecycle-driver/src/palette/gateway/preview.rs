@@ -16,6 +16,7 @@ use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::plan::effects::creation_effect;
 use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::problem::problems_to_error;
+use crate::reconcile::on_heap;
 use crate::{ClusterPreview, MAAS_UNCHECKED, Preflight, Problem, Unfinished};
 
 /// Returns the proposal to install a gateway. `bootstrap` is set if the installation registers it through that cluster.
@@ -53,7 +54,7 @@ pub(crate) async fn assess_gateway(
     let found = find_gateway(&scoped.palette, name).await?;
     let cluster_uid = found.as_ref().map(|found| &*found.spec.spectro_cluster_uid);
     let (mut assessed, size) = match cluster_uid.filter(|uid| !uid.is_empty()) {
-        Some(uid) => assess_installed_gateway(&scoped, gateway, positions, uid).await?,
+        Some(uid) => on_heap(|| assess_installed_gateway(&scoped, gateway, positions, uid)).await?,
         None => {
             // The preflight check reports an unusable bootstrap cluster.
             let bootstrap = BootstrapCluster::from_context(context).unwrap_or_default();
@@ -94,7 +95,7 @@ async fn assess_installed_gateway(
     let mut cluster = installed_gateway_to_cluster_document(gateway, stored.pools.pop());
     cluster.control_plane.size = gateway.size;
     let source = (&cluster, positions).into();
-    let mut assessed = assess_existing_cluster(&context, source, cluster_uid).await?;
+    let mut assessed = on_heap(|| assess_existing_cluster(&context, source, cluster_uid)).await?;
 
     // A saved plan is bound to the document that the user wrote.
     let Assessment {

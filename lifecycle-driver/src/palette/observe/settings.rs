@@ -21,6 +21,7 @@ use crate::palette::store::profiles::ObservedProfiles;
 use crate::palette::store::schedules::{
     BACKUPS, SCANS, backup_policy_to_document, scan_policy_to_document,
 };
+use crate::reconcile::on_heap;
 
 /// Reads a cluster, and selects the profiles that its document names.
 pub(crate) async fn observe_profiles(
@@ -30,17 +31,17 @@ pub(crate) async fn observe_profiles(
 ) -> Result<(StoredCluster, ClusterDetails, ObservedProfiles), Error> {
     let palette = &context.palette;
     let (stored, mut details) = tokio::try_join!(
-        fetch_cluster(context, uid),
-        fetch_cluster_details(palette, uid)
+        on_heap(|| fetch_cluster(context, uid)),
+        on_heap(|| fetch_cluster_details(palette, uid))
     )?;
     if is_gateway_cluster(document) {
         return Ok((stored, details, ObservedProfiles::default()));
     }
 
     details.unreadable.extend(stored.unknown_account_fields());
-    let attached = fetch_attached_profiles(palette, &stored, &details).await?;
+    let attached = on_heap(|| fetch_attached_profiles(palette, &stored, &details)).await?;
     let mut profiles =
-        resolve_profiles(context, document, attached, stored.managed.clone()).await?;
+        on_heap(|| resolve_profiles(context, document, attached, stored.managed.clone())).await?;
     for problem in &mut profiles.missing {
         // An update reports a missing profile with the client's error code.
         ErrorKind::NotFound.code().clone_into(&mut problem.code);
@@ -65,11 +66,11 @@ pub(crate) async fn observe_settings(
     uid: &str,
 ) -> Result<ObservedSettings, Error> {
     let ((stored, mut details, profiles), mut gateways) = tokio::try_join!(
-        Box::pin(observe_profiles(context, document, uid)),
-        list_gateways(&context.palette),
+        on_heap(|| observe_profiles(context, document, uid)),
+        on_heap(|| list_gateways(&context.palette)),
     )?;
     // The schedules have just read this list, so the response is cached.
-    let locations = list_backup_locations(&context.palette, document).await?;
+    let locations = on_heap(|| list_backup_locations(&context.palette, document)).await?;
     add_planned_gateway(context, document, &mut gateways);
     if !is_gateway_cluster(document) {
         Box::pin(read_collections(
@@ -139,8 +140,8 @@ pub(crate) async fn fetch_cluster_details(
     uid: &str,
 ) -> Result<ClusterDetails, Error> {
     let ((schedules, mut unreadable), variables) = tokio::try_join!(
-        fetch_schedules(palette, uid),
-        fetch_profile_variables(palette, uid)
+        on_heap(|| fetch_schedules(palette, uid)),
+        on_heap(|| fetch_profile_variables(palette, uid))
     )?;
     let variables = variables.map_err(|warning| unreadable.push(warning)).ok();
     Ok(ClusterDetails {

@@ -12,6 +12,7 @@ use crate::palette::store::cluster::{describe_reported_faults, describe_unmet_co
 use crate::reconcile::Awaited;
 use crate::remaining::{RemainingWork, WorkKind};
 use crate::status::count;
+use crate::status::dead_nodes::has_stopped;
 use crate::{ObservedNode, Status};
 
 pub(crate) const CHECK_PALETTE: &str = "check the cluster's events and its gateway in the Palette UI; Palette continues if you stop waiting";
@@ -137,6 +138,9 @@ fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awai
         let usual_ms = if node.has_joined() { 0 } else { ms_of(usual_s) };
         let hint = "read the cluster's events in the Palette UI, or have a MAAS administrator check the machine";
         Awaited::new("status.ready", &object, "be true", hint).usually_within(usual_ms)
+    } else if has_stopped(node, status, timings) {
+        let hint = "check its machine and its kubelet, or replace the node with `replace`";
+        Awaited::new("status.ready", &object, "be true", hint)
     } else {
         let hint = message![
             "a deployment can take this long; to look for a fault, use ",

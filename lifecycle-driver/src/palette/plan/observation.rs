@@ -28,6 +28,7 @@ use crate::palette::store::gateway_cluster::is_gateway_cluster;
 use crate::palette::store::profiles::CLUSTER_PROFILE;
 use crate::plan::digest::DigestKey;
 use crate::preflight::resources::check_image;
+use crate::reconcile::on_heap;
 use crate::status::pools_by_system_id;
 use crate::{Problem, Status};
 
@@ -127,9 +128,9 @@ pub(super) async fn observe_cluster(
     };
     let cache = shared_cache.unwrap_or(&context.machine_cache);
     let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
-        Box::pin(observe_settings(context, document, uid)),
-        fetch_maas_inventory_with(context, document, cache),
-        read_maintenance(context),
+        on_heap(|| observe_settings(context, document, uid)),
+        on_heap(|| fetch_maas_inventory_with(context, document, cache)),
+        on_heap(|| read_maintenance(context)),
     )?;
     let ObservedSettings {
         stored, profiles, ..
@@ -137,7 +138,7 @@ pub(super) async fn observe_cluster(
 
     let status = match polled {
         Some(status) => status,
-        None => poll_status_once(context, &document.name, stored).await?,
+        None => on_heap(|| poll_status_once(context, &document.name, stored)).await?,
     };
     stored.count_autoscaled_nodes(&status);
     let repave_reasons = if status.repave_pending {

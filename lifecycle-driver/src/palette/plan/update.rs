@@ -46,6 +46,7 @@ use crate::plan::overrides::{HEALTH_CHECK_OVERRIDE, KUBEADM_OVERRIDE, is_blank, 
 use crate::plan::plan_update;
 use crate::preflight::constraints::check_unsent_constraints;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
+use crate::reconcile::on_heap;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::{Change, DocumentRef, Problem, Status};
 
@@ -75,7 +76,7 @@ pub(crate) async fn build_update_plan(
     source: DocumentRef<'_>,
     uid: &str,
 ) -> Result<UpdatePlan, Error> {
-    build_bound_plan(context, source, uid, None).await
+    on_heap(|| build_bound_plan(context, source, uid, None)).await
 }
 
 /// Like [`build_update_plan`]. With a binding, the plan leaves what other clients have changed.
@@ -85,7 +86,7 @@ pub(crate) async fn build_bound_plan(
     uid: &str,
     binding: Option<&UpdateBinding>,
 ) -> Result<UpdatePlan, Error> {
-    plan_from_observation(context, source, uid, binding, None).await
+    on_heap(|| plan_from_observation(context, source, uid, binding, None)).await
 }
 
 /// Plans with the status of the last poll, to find blockers without a list of all the cluster's machines.
@@ -597,7 +598,7 @@ pub(crate) async fn fetch_planning_input(
     )?;
     let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
-        let observed = observe_cluster(&scoped, document, &observed.uid, None).await?;
+        let observed = on_heap(|| observe_cluster(&scoped, document, &observed.uid, None)).await?;
         return Ok(diff_cluster(&scoped, observed, document, None).world);
     }
     let (maas, palette) = tokio::try_join!(

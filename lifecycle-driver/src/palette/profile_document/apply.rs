@@ -28,7 +28,7 @@ pub(crate) fn start_profile_apply(
     let file = file.clone();
     let supervisor =
         Supervisor::new("apply_profile", &file.name, &context.clock).limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
+    Operation::start_keeping_warnings(supervisor, |report| async move {
         let mut plan = Box::pin(plan_profile(&context, &file)).await?;
         let first = plan.preview.clone();
         first
@@ -65,6 +65,7 @@ pub(crate) fn start_profile_apply(
             Box::pin(record_stored_form(&context, &file)).await.ok();
         }
         Ok(AppliedProfile {
+            warnings: Vec::new(),
             name: first.name,
             version: first.version,
             uid,

@@ -62,7 +62,7 @@ pub(crate) fn start_profile_deletion(
     let context = context.clone();
     let supervisor = Supervisor::new("delete_profile", &selector.name, &context.clock)
         .limited_by(&context.watch);
-    Operation::start(supervisor, |report| async move {
+    Operation::start_keeping_warnings(supervisor, |report| async move {
         let (context, StoredProfile { profile, .. }, proposal) =
             plan_deletion(&context, selector).await?;
         proposal.admit(&context.limits, Consent::NONE)?;
@@ -76,6 +76,11 @@ pub(crate) fn start_profile_deletion(
             ))
             .await;
         none_if_not_found(context.palette.cluster_profile(&uid).delete().await)?;
-        Ok(DeletedProfile { name, version, uid })
+        Ok(DeletedProfile {
+            warnings: Vec::new(),
+            name,
+            version,
+            uid,
+        })
     })
 }

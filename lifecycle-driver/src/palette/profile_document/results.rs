@@ -8,6 +8,7 @@ use sdk_transport::write_escaped;
 
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
+use crate::reconcile::operation::HasWarnings;
 use crate::{Problem, SavedPlan};
 
 /// The changes that applying a cluster profile document would make.
@@ -130,6 +131,15 @@ pub struct AppliedProfile {
     pub is_new: bool,
     /// The changes that were made. For a new version, the differences from the previous one.
     pub changes: Vec<ProfileChange>,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for AppliedProfile {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl fmt::Display for AppliedProfile {
@@ -158,6 +168,15 @@ pub struct DeletedProfile {
     pub version: String,
     /// The UID that the version had.
     pub uid: String,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for DeletedProfile {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl fmt::Display for DeletedProfile {

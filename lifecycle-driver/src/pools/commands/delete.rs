@@ -38,6 +38,7 @@ use crate::pools::store::lease::DELETION_FINGERPRINT;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::reconcile::Reporter;
+use crate::reconcile::operation::HasWarnings;
 use crate::{DeletionPreview, Problem, Purpose as PlanPurpose};
 
 /// The first clause of errors that stop a deletion before it starts.
@@ -52,6 +53,15 @@ pub struct ReleasedPools {
     pub machines: Vec<String>,
     /// The duration of the operation, in seconds.
     pub duration_s: u32,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for ReleasedPools {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl ReleasedPools {
@@ -60,6 +70,7 @@ impl ReleasedPools {
             name: name.to_owned(),
             machines,
             duration_s,
+            warnings: Vec::new(),
         }
     }
 }

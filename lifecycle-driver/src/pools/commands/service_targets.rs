@@ -289,7 +289,7 @@ impl ServiceTargets {
         let targets = self.for_command();
         let options = options.clone();
         let supervisor = self.supervisor("service", |ctx| ctx.watch.chosen_timeout());
-        Operation::start(supervisor, |report| async move {
+        Operation::start_keeping_warnings(supervisor, |report| async move {
             let targets = targets?;
             let desired = targets.desired_state(Purpose::Service).await?;
             let options = targets.resolve_machines(&options).await?;
@@ -346,7 +346,7 @@ impl ServiceTargets {
                 ctx.watch.chosen_timeout()
             }
         });
-        Operation::start(supervisor, |report| async move {
+        Operation::start_keeping_warnings(supervisor, |report| async move {
             let targets = targets?;
             let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {

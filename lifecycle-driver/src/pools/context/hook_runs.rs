@@ -36,6 +36,11 @@ impl HookState {
     }
 }
 
+pub(crate) fn report_hook_start(report: &Reporter, hook: Hook, machine: &ObservedNode) {
+    let label = machine_label(&machine.name, &machine.pool);
+    report.report_step(format!("{label}: running the `{hook}` hook"));
+}
+
 /// A hook and a system ID.
 type HookKey = (Hook, String);
 
@@ -91,8 +96,7 @@ impl HookRuns {
             return false;
         }
 
-        let label = machine_label(&machine.name, &machine.pool);
-        report.report_minor_step(format!("{label}: running the `{hook}` hook"));
+        report_hook_start(report, hook, machine);
 
         let result = hook_fn(machine.clone());
         let name = machine.name.clone();

@@ -9,7 +9,7 @@ use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::EARLY_HOOK;
-use crate::pools::context::hook_runs::HookRuns;
+use crate::pools::context::hook_runs::{HookRuns, report_hook_start};
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::snapshot::Snapshot;
@@ -17,6 +17,7 @@ use crate::pools::observe::status::to_node_status;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_rejoining;
 use crate::pools::store::{annotate_if_owned, reload_if_owned, transitions};
+use crate::reconcile::Reporter;
 
 /// Runs `after_deploy` again for a member whose release was cancelled, which undoes `before_release`.
 pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id: &str) {
@@ -95,6 +96,7 @@ pub(crate) async fn call_hook_if_machine_owned(
     desired: &DesiredState,
     system_id: &str,
     hook: Hook,
+    report: &Reporter,
 ) -> Result<(), Error> {
     if !ctx.hooks.is_registered(hook) {
         return Ok(());
@@ -106,6 +108,7 @@ pub(crate) async fn call_hook_if_machine_owned(
                 Guard::new(ctx).check_may_change(machine).await?;
             }
             let node = to_node_status(&snapshot, machine, owner);
+            report_hook_start(report, hook, &node);
             ctx.hooks.call(hook, &node).await.map(drop)
         }
         _ => Ok(()),

@@ -52,7 +52,7 @@ pub(crate) async fn request_shutdown(
     report.announce_step(format!("{label}: {step}")).await;
 
     if needs_hard_power_off(&machine) && has_hook {
-        return call_hook_if_machine_owned(ctx, desired, system_id, Hook::ShutDown).await;
+        return call_hook_if_machine_owned(ctx, desired, system_id, Hook::ShutDown, report).await;
     }
 
     let mode = if is_cut { "hard" } else { "soft" };

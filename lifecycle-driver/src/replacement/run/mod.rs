@@ -13,6 +13,7 @@ use tokio::sync::Mutex;
 use super::assess::{Moment, Request};
 use super::back_end::{ClusterFacts, ClusterNodes, Environment};
 use super::cancel::cancel;
+use super::deletion::is_refusal;
 use super::keep_out::Exclusion;
 use super::order::{awaits_successors, find_pause_ms, order_recorded};
 use super::record::{Record, StoredRecord, request_key};
@@ -59,6 +60,7 @@ pub(crate) async fn replace_nodes(
         request: (facts.uid.clone(), request_key(options)),
         record: selection.record,
         has_progress: selection.is_resumed,
+        may_have_record: true,
         exclusions: Vec::new(),
         stuck: BTreeSet::new(),
         shrunk_pools: BTreeSet::new(),
@@ -90,6 +92,8 @@ struct Run<'a> {
     record: Record,
     /// Whether a node may have been deleted under the record, which a repeated command then needs.
     has_progress: bool,
+    /// False once the back end has refused to store the first record.
+    may_have_record: bool,
     /// The recorded machines that are in a temporary resource pool.
     exclusions: Vec<Exclusion>,
     /// The system IDs of the machines that MAAS could not release.
@@ -105,7 +109,9 @@ impl Run<'_> {
         self.back_end.lock().await.prepare(self.report).await;
         let stored = facts.records.get(&self.request.1);
         if stored.and_then(|it| it.as_record()) != Some(&self.record) {
-            self.save_record().await?;
+            let saved = self.save_record().await;
+            self.may_have_record = stored.is_some() || !saved.as_ref().is_err_and(is_refusal);
+            saved?;
         }
         self.take_over_machines(parked).await?;
 
@@ -309,7 +315,7 @@ impl Run<'_> {
                 // A machine that cannot return is named below.
                 drop(deadline::clean_up(Box::pin(self.return_machine(&exclusion))).await);
             }
-            if self.exclusions.is_empty() {
+            if self.exclusions.is_empty() && self.may_have_record {
                 self.remove_record().await;
             }
         }

@@ -120,7 +120,7 @@ impl Run<'_> {
             Error::new(ErrorKind::Timeout, message).with_hint(message![
                 "repeat ",
                 Retry,
-                " to continue"
+                " with a longer timeout; the interval starts again if the last successor is young"
             ])
         })
     }

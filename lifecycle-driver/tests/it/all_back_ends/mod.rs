@@ -10,5 +10,7 @@ mod missing_images;
 mod preflight;
 mod region_load;
 mod regions;
+mod run_options;
+mod stack_size;
 mod vm_hosts;
 mod waiting;

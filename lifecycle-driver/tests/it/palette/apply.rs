@@ -220,7 +220,9 @@ async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
 
 #[tokio::test(start_paused = true)]
 async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
-    let (document, _) = example_cluster();
+    let (mut document, _) = example_cluster();
+    // The recorded region has a spare in only one zone.
+    document.control_plane.machines.availability_zones.clear();
     let fixture = start_palette_with_cluster(&document).await;
     let next = with_newer_profile(&document);
     fixture.testbed.clock().set_speed(100.0).unwrap();

@@ -14,7 +14,9 @@ use crate::support::event_collection::differences_from_plan;
 use crate::support::event_collection::read_events_until;
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
-use crate::support::palette_fixture::{PaletteFixture, driver_with_keys, start_palette};
+use crate::support::palette_fixture::{
+    PaletteFixture, driver_with_keys, start_palette, start_palette_with,
+};
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
 use crate::support::sample_documents::example_cluster;
@@ -40,7 +42,8 @@ async fn create_example_cluster(fixture: &PaletteFixture) {
 /// Creates, previews, upgrades, force-deletes too early and deletes. Every write must be a Palette API call.
 #[tokio::test(start_paused = true)]
 async fn create_upgrade_and_delete_leave_no_resources() {
-    let fixture = start_palette().await;
+    let builder = testbed::Testbed::builder().healthy(true);
+    let fixture = start_palette_with(builder).await;
     let (document, _) = example_cluster();
     let creation = fixture.driver.apply(&document, &ApplyOptions::new());
     let remainder = creation.remainder_handle();
@@ -766,7 +769,7 @@ async fn force_delete_requires_an_admin_role() {
 /// Models a job that is restarted whenever it fails.
 #[tokio::test(start_paused = true)]
 async fn apply_converges_for_a_missing_partly_created_or_running_cluster() {
-    let fixture = start_palette().await;
+    let fixture = start_palette_with(testbed::Testbed::builder().healthy(true)).await;
     let (document, positions) = example_cluster();
     let written = (&document, &positions);
     let options = ApplyOptions::new();

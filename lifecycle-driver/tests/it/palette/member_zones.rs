@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::ApplyOptions;
+use lifecycle_driver::{ApplyOptions, ReplaceOptions};
 use sdk_transport::ErrorKind;
 use serde_json::json;
 
@@ -26,6 +26,14 @@ async fn start_in_three_zones() -> ProfilesFixture {
     lab
 }
 
+fn occupy_zone(lab: &ProfilesFixture, zone: &str) {
+    let region = lab.testbed.region();
+    let machines = region.machines().into_iter();
+    for machine in machines.filter(|it| it.status == "Ready" && it.zone == zone) {
+        region.allocate(&machine.system_id, "admin", "").unwrap();
+    }
+}
+
 async fn zones_of_members(lab: &ProfilesFixture) -> Vec<String> {
     let nodes = lab.driver.nodes("shop").await.unwrap().into_iter();
     let members = nodes.filter(|it| it.pool == "control-plane");
@@ -45,17 +53,29 @@ async fn upgrade_ends_with_one_member_in_each_zone() {
 #[tokio::test(start_paused = true)]
 async fn upgrade_waits_in_the_zone_that_its_plan_names() {
     let mut lab = start_in_three_zones().await;
-    let region = lab.testbed.region();
-    let machines = region.machines().into_iter();
-    for machine in machines.filter(|it| it.status == "Ready" && it.zone == "zone-b") {
-        region.allocate(&machine.system_id, "admin", "").unwrap();
-    }
+    occupy_zone(&lab, "zone-b");
     assert_contains(lab.plan().await, &["will probably wait", "zone \"zone-b\""]);
 
     lab.driver = lab.driver.clone().timeout(HOUR * 4);
     let error = lab.apply_with(approved()).await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout, "{error}");
     assert_eq!(zones_of_members(&lab).await, ZONES);
+}
+
+#[tokio::test(start_paused = true)]
+async fn replacement_warns_only_if_the_zone_of_its_successor_has_no_machine() {
+    let lab = start_in_three_zones().await;
+    occupy_zone(&lab, "zone-b");
+    for node in lab.driver.nodes("shop").await.unwrap() {
+        for keeps_out in [false, true] {
+            let mut options = ReplaceOptions::new().nodes([&node.name]);
+            options.keep_out = keeps_out.then(|| "failed DIMM".to_owned());
+            let preview = lab.driver.preview_replace("shop", &options).await.unwrap();
+            let is_bound = node.pool == "control-plane" && node.zone.as_deref() == Some("zone-b");
+            let is_warned = preview.warnings.iter().any(|it| it.code == "W_NO_SPARE");
+            assert_eq!(is_warned, keeps_out && is_bound, "{preview}");
+        }
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -19,7 +19,8 @@ use crate::support::event_collection::differences_from_plan;
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
 use crate::support::palette_fixture::{
-    PaletteFixture, create_cluster, start_palette, start_palette_with_cluster,
+    PaletteFixture, create_cluster, start_palette, start_palette_with, start_palette_with_cluster,
+    start_palette_with_spares,
 };
 use crate::support::profiles_fixture::whole_kubernetes_values;
 use crate::support::request_history::write_summaries;
@@ -79,7 +80,7 @@ async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
 #[tokio::test(start_paused = true)]
 async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() {
     let (document, _) = example_cluster();
-    let fixture = start_palette_with_cluster(&document).await;
+    let fixture = start_palette_with_spares(&document).await;
     let mut next = with_newer_profile(&document);
     next.workers[0].skip_update = true;
     let preview = fixture.driver.preview(&next).await.unwrap();
@@ -122,7 +123,7 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
 #[tokio::test(start_paused = true)]
 async fn several_changes_in_one_update_replace_each_node_only_once() {
     let (document, _) = example_cluster();
-    let fixture = start_palette_with_cluster(&document).await;
+    let fixture = start_palette_with_spares(&document).await;
     let before = write_summaries(&fixture.testbed).len();
     let mut next = with_newer_profile(&document);
     next.tags = vec!["env:lab".into()];
@@ -226,7 +227,7 @@ async fn profile_update_waits_for_the_cluster_agent() {
 #[tokio::test(start_paused = true)]
 async fn pending_repave_approval_blocks_further_writes() {
     let (document, _) = example_cluster();
-    let fixture = start_palette_with_cluster(&document).await;
+    let fixture = start_palette_with_spares(&document).await;
     let mut next = with_newer_profile(&document);
     // An update that waits for approval leaves its change pending in Palette.
     let mut update = fixture
@@ -343,7 +344,7 @@ async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
         with("max-pods: \"110\"", "max-pods: \"120\""),
     ];
     profile.packs[0].values.clone_from(&texts[0]);
-    let fixture = start_palette_with_cluster(&document).await;
+    let fixture = start_palette_with_spares(&document).await;
     for (values, control_plane, workers) in
         [(&texts[0], 0, 0), (&texts[1], 3, 0), (&texts[2], 3, 2)]
     {
@@ -360,7 +361,7 @@ async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
 /// A variable that the Kubernetes pack does not use replaces no node.
 #[tokio::test(start_paused = true)]
 async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes() {
-    let fixture = start_palette().await;
+    let fixture = start_palette_with(testbed::Testbed::builder().healthy(true)).await;
     let names = ["region", "motto"].map(|name| VariableOptions::new().name(name));
     for (_, uid) in fixture.testbed.palette().profile_versions() {
         let profile = external_client(&fixture).tenant().cluster_profile(uid);

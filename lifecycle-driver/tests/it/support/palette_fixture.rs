@@ -28,7 +28,16 @@ pub(crate) async fn start_palette_with(builder: TestbedBuilder) -> PaletteFixtur
 
 /// Starts with a running cluster that matches the document.
 pub(crate) async fn start_palette_with_cluster(document: &ClusterDocument) -> PaletteFixture {
-    let builder = with_fast_clock(Testbed::builder());
+    start_cluster_on(Testbed::builder(), document).await
+}
+
+/// Like [`start_palette_with_cluster`], with a spare for the control plane in each zone.
+pub(crate) async fn start_palette_with_spares(document: &ClusterDocument) -> PaletteFixture {
+    start_cluster_on(Testbed::builder().healthy(true), document).await
+}
+
+async fn start_cluster_on(builder: TestbedBuilder, document: &ClusterDocument) -> PaletteFixture {
+    let builder = with_fast_clock(builder);
     fixture_on(
         start_after(builder, document, async |testbed| {
             create_on(testbed, document).await;

@@ -187,7 +187,7 @@ pub(crate) fn start_deletion(
     let name = name.to_owned();
     let supervisor = Supervisor::new("delete", &name, &context.clock).limited_by(&context.watch);
     let is_forced = matches!(mode, DeletionMode::Force { .. });
-    let operation = Operation::start(supervisor, |report| async move {
+    let operation = Operation::start_keeping_warnings(supervisor, |report| async move {
         run_deletion(&context, &name, mode, &report).await
     });
     // A forced deletion releases no machine by design.
@@ -225,6 +225,7 @@ async fn run_deletion(
     leftovers.extend(delete_unused_cloud_accounts(&scoped, &accounts, permit, report).await);
 
     Ok(DeletedCluster {
+        warnings: Vec::new(),
         name: name.to_owned(),
         uid: None,
         duration_s: report.duration_s(),
@@ -377,6 +378,7 @@ async fn delete_existing_cluster(
 
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
+        warnings: Vec::new(),
         name: name.to_owned(),
         uid: Some(found.uid),
         duration_s: report.duration_s(),

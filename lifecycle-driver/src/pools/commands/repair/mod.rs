@@ -197,6 +197,7 @@ fn summarize_repairs_or_fail(
     );
 
     Ok(RepairedMachines {
+        warnings: Vec::new(),
         name: desired.spec.id.clone(),
         machines: machines.into_iter().collect(),
         replaced: progress.replaced.iter().cloned().collect(),

@@ -13,6 +13,7 @@ use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::pools::context::purpose::Purpose;
+use crate::reconcile::operation::HasWarnings;
 use crate::warning_codes::{MAAS_UNCHECKED, NODE_NOT_READY};
 
 /// Options for repairing unhealthy machines.
@@ -182,6 +183,15 @@ pub struct RepairedMachines {
     pub stuck: Vec<String>,
     /// The duration of the repair in seconds, measured by the driver's clock.
     pub duration_s: u32,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for RepairedMachines {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl fmt::Display for RepairedMachines {

@@ -94,6 +94,7 @@ pub(crate) async fn run_restarts_or_tests(
     )))
     .await?;
     Ok(ServicedPools {
+        warnings: Vec::new(),
         name,
         machines,
         duration_s: report.duration_s(),
@@ -103,7 +104,7 @@ pub(crate) async fn run_restarts_or_tests(
 /// Extends the default timeout to at least twice the planned duration.
 fn with_planned_timeout(watch: &WatchOptions, planned_s: u32) -> WatchOptions {
     let mut watch = watch.clone();
-    if watch.timeout_ms == WatchOptions::default().timeout_ms {
+    if watch.chosen_timeout().is_none() {
         watch.timeout_ms = watch.timeout_ms.max(u64::from(planned_s) * 2000);
     }
     watch

@@ -17,6 +17,7 @@ use crate::pools::context::error_codes::NOTHING_SELECTED;
 use crate::pools::observe::repair::ServiceSettings;
 use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::JobSpec;
+use crate::reconcile::operation::HasWarnings;
 use crate::{Problem, SavedPlan};
 
 /// Options for a rolling restart or rolling hardware tests.
@@ -205,6 +206,15 @@ pub struct ServicedPools {
     pub machines: Vec<String>,
     /// The duration of the operation in seconds, measured by the driver's clock.
     pub duration_s: u32,
+    /// The warnings that the operation has reported, up to 100.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+}
+
+impl HasWarnings for ServicedPools {
+    fn warnings_mut(&mut self) -> &mut Vec<Problem> {
+        &mut self.warnings
+    }
 }
 
 impl fmt::Display for ServicedPools {

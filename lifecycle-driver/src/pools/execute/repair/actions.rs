@@ -560,7 +560,14 @@ impl ActionTarget {
     }
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {
-        call_hook_if_machine_owned(&self.ctx, &self.desired, &self.machine.system_id, hook).await
+        call_hook_if_machine_owned(
+            &self.ctx,
+            &self.desired,
+            &self.machine.system_id,
+            hook,
+            &self.report,
+        )
+        .await
     }
 
     async fn override_failed_tests(&self) -> Result<(), Error> {

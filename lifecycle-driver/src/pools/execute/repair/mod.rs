@@ -84,7 +84,8 @@ fn has_recovered_after_failed_step(plan: &MachinePlan) -> bool {
 /// Calls the hook that a failed step has omitted. It precedes the record of the recovery, so that no crash loses it.
 async fn undo_before_service(tick: Tick<'_>, plan: &MachinePlan) {
     let id = &plan.input.system_id;
-    let called = call_hook_if_machine_owned(tick.ctx, tick.desired, id, Hook::AfterService);
+    let called =
+        call_hook_if_machine_owned(tick.ctx, tick.desired, id, Hook::AfterService, tick.report);
     if let Err(error) = called.await {
         tick.report.warn(Problem::from_error(&error));
     }

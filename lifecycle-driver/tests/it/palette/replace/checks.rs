@@ -69,6 +69,7 @@ async fn plan_warns_only_of_the_last_working_node() {
 async fn edit_that_touches_no_node_succeeds_beside_a_dead_one() {
     let mut lab = start(3, json!({})).await;
     let dead = &nodes(&lab, "control-plane").await[..1];
+    lab.testbed.clock().advance(MINUTE * 120).await;
     kill(&lab, dead).await;
     lab.driver = lab.driver.clone().timeout(MINUTE * 60);
 
@@ -77,7 +78,26 @@ async fn edit_that_touches_no_node_succeeds_beside_a_dead_one() {
     assert_contains(lab.plan().await, &said[1..]);
     assert_contains(lab.apply().await.unwrap(), &said);
 
+    assert_contains(lab.apply().await.unwrap(), &said);
     lab.fields["workers"][0]["size"] = json!(4);
+    assert_contains(lab.apply().await.unwrap(), &said);
+
+    lab.fields["cluster_profile"]["version"] = json!("1.1.0");
+    assert_contains(
+        lab.plan().await,
+        &["is blocked", &dead[0].name, "W_NODE_NOT_READY"],
+    );
+    let approved = lifecycle_driver::ApplyOptions::new().approve_repave(true);
+    assert_contains(lab.apply_with(approved).await.unwrap_err(), &["is blocked"]);
+    assert_eq!(write_summaries(&lab.testbed), [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn unchanged_document_waits_for_a_control_plane_without_quorum() {
+    let mut lab = start(3, json!({})).await;
+    lab.testbed.clock().advance(MINUTE * 120).await;
+    kill(&lab, &nodes(&lab, "control-plane").await[..2]).await;
+    lab.driver = lab.driver.clone().timeout(MINUTE * 30);
     assert_eq!(lab.apply().await.unwrap_err().kind(), ErrorKind::Timeout);
 }
 
@@ -119,4 +139,23 @@ async fn etcd_is_judged_by_its_pods_if_they_can_be_read() {
     let preview = preview().await;
     assert!(preview.feasible, "{preview}");
     assert_contains(preview, &["etcd was not verified"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn plans_name_a_dead_worker_that_they_leave_alone() {
+    let lab = start(1, json!({})).await;
+    let workers = nodes(&lab, "workers").await;
+    lab.testbed.region().shut_down(&workers[0].name).unwrap();
+    lab.testbed.clock().advance(MINUTE * 2).await;
+
+    let said = format!("node {} of pool \"workers\" is not ready", workers[0].name);
+    let options = named(&workers[1..2]);
+    assert_contains(
+        lab.driver.preview_replace("shop", &options).await.unwrap(),
+        &[&said],
+    );
+    assert_contains(
+        lab.driver.preview_scale("shop", None, 4).await.unwrap(),
+        &[&said],
+    );
 }

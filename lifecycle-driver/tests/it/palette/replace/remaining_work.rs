@@ -44,6 +44,10 @@ async fn other_commands_name_the_rest_and_leave_it_alone() {
             ]
         );
 
+        let options = named(&workers[..2]).keep_out("failed DIMM");
+        let resumed = lab.driver.preview_replace("shop", &options).await.unwrap();
+        assert_contains(resumed, &[&format!("Still to be marked Broken: {first}.")]);
+
         let command = format!("replace shop {first} {second} --keep-out 'failed DIMM'");
         let said = [&*command, &place_of(&lab, &workers[0])[1]];
         let preview = lab.driver.preview(&lab.document()).await.unwrap();
@@ -59,6 +63,13 @@ async fn apply_removes_a_finished_record() {
     for annotations in ["replace", "merge", "drop"] {
         let lab = start(1, json!({"annotations": annotations})).await;
         interrupt(&lab, &named(&nodes(&lab, "workers").await[..1])).await;
+        let warnings = lab
+            .driver
+            .status("shop")
+            .await
+            .unwrap()
+            .replacement_warnings();
+        assert_contains(&warnings[0], &["without a successor", "replace shop"]);
         assert_eq!(lab.apply().await.unwrap().warnings, []);
         assert_nothing_is_left(&lab).await;
     }
@@ -181,4 +192,19 @@ async fn no_successor_is_awaited_in_a_pool_that_has_shrunk() {
     hasty.replace("shop", &options).await.unwrap();
     assert_eq!(nodes(&lab, "workers").await.len(), 2);
     assert_nothing_is_left(&lab).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn extended_request_may_name_a_node_that_has_gone() {
+    let lab = start(5, json!({})).await;
+    let dead = &nodes(&lab, "control-plane").await[..2];
+    kill(&lab, dead).await;
+    lab.driver
+        .replace("shop", &named(&dead[..1]))
+        .await
+        .unwrap_err();
+
+    let result = lab.driver.replace("shop", &named(dead)).await.unwrap();
+    assert_eq!(result.replaced, [&*dead[1].name]);
+    assert_eq!(remaining(&lab).await, []);
 }

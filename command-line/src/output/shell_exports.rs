@@ -1,8 +1,6 @@
-//! Shell support: formats variable assignments, and runs hook commands.
+//! Formats variable assignments in the syntax of the user's shell.
 
 use std::ffi::OsString;
-use std::io::{self, Read};
-use std::process::{Command, ExitStatus, Stdio};
 
 use clap::ValueEnum;
 
@@ -80,59 +78,9 @@ impl Shell {
     }
 }
 
-/// Builds a command that runs a user's command line in the system shell.
-#[cfg(unix)]
-pub(crate) fn build_system_shell_command(command: &str) -> Command {
-    let mut shell = Command::new("sh");
-    shell.args(["-c", command]);
-    shell
-}
-
-/// `cmd` does not support `\"`. With `/S`, it takes everything between the first and the last quote literally.
-#[cfg(windows)]
-pub(crate) fn build_system_shell_command(command: &str) -> Command {
-    use std::os::windows::process::CommandExt;
-
-    let mut shell = Command::new("cmd");
-    shell.raw_arg(format!("/D /S /C \"{command}\""));
-    shell
-}
-
-/// Runs a command and returns its status with the end of its standard error. All other output is discarded.
-pub(crate) fn run_and_capture_stderr_tail(
-    mut command: Command,
-) -> io::Result<(ExitStatus, Vec<u8>)> {
-    const MAX_TAIL_BYTES: usize = 64 << 10;
-    let mut child = command
-        .stdout(Stdio::null())
-        .stderr(Stdio::piped())
-        .spawn()?;
-    let mut tail = Vec::new();
-    if let Some(mut errors) = child.stderr.take() {
-        while (&mut errors)
-            .take(MAX_TAIL_BYTES as u64)
-            .read_to_end(&mut tail)?
-            > 0
-        {
-            tail.drain(..tail.len().saturating_sub(MAX_TAIL_BYTES));
-        }
-    }
-    Ok((child.wait()?, tail))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[cfg(unix)]
-    #[test]
-    fn only_the_end_of_long_hook_output_is_kept() {
-        let command =
-            build_system_shell_command("yes | head -c 1000000 >&2; echo last >&2; exit 3");
-        let (status, errors) = run_and_capture_stderr_tail(command).unwrap();
-        assert_eq!((status.code(), errors.len()), (Some(3), 64 << 10));
-        assert!(errors.ends_with(b"last\n"));
-    }
 
     #[test]
     fn variable_assignments_use_the_syntax_of_each_shell() {
