@@ -12,7 +12,7 @@ import { changes, ready } from './inventory.mjs';
 useTestbed({ before, after });
 
 test('a client that was made before reaches the testbed', async () => {
-  assert.equal((await ready()).length, 24);
+  assert.equal((await ready()).length, 26);
 });
 
 test('an async function can return a watch', async () => {

@@ -132,11 +132,11 @@ test('machines are removed, left alone and kept', async () => {
 });
 
 test('deployed machines are adopted and disowned', async (context) => {
-  const large = await testbed.start({ virtualTime: true, healthy: true, machines: 50 });
+  const large = await testbed.start({ virtualTime: true, healthy: true, machines: 60 });
   context.after(() => large.stop());
   const region = new maas.Client(large.maasUrl, large.maasApiKey, { clock: large.clock });
   const [driver, pools, machines] = [new PoolDriver(region), document(), ['node03', 'node04']];
-  assert.equal((await region.machines.list()).length, 50);
+  assert.equal((await region.machines.list()).length, 60);
   await large.setSerial(machines[0], 'SN49');
   assert.equal((await large.disks(machines[0]))[0].serial, 'SN49-sda');
   await region.machines.deploy(2, { deployment: { distro_series: 'ubuntu/jammy' }, machines: { hostname: machines } });
