@@ -9,7 +9,7 @@ use crate::{Code, Finding, Machine, PoolSpec};
 /// What a rollout has found in the zones of its control plane.
 #[derive(Default)]
 pub(super) struct MemberZones {
-    /// Whether the rollout goes on with a machine of another zone. Palette is only inferred to wait.
+    /// Whether the model takes a machine from another zone instead of waiting. No source confirms that Palette waits.
     pub(super) is_inferred: bool,
     /// The zones that had no machine when Cluster API could have chosen them.
     empty: BTreeSet<String>,
