@@ -25,6 +25,7 @@ use crate::inventory::usage::Usage;
 use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
+use crate::status::dead_nodes::without_dead_nodes;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::status::pools_by_system_id;
 use crate::{
@@ -191,9 +192,18 @@ pub(super) async fn simulate_rollout(
         return Ok(planned(Request::create(target)));
     };
 
+    let sizes = |spec: &ClusterSpec| Vec::from_iter(spec.pools().map(|pool| pool.size));
+    let is_edit_in_place = !staged.changes.is_empty()
+        && staged.replaced_pools().is_empty()
+        && sizes(&target) == sizes(&present);
+
     let mut control_plane_only = target.clone();
     control_plane_only.workers = present.workers;
-    let mut plan = plan_update(&world, target);
+    let mut plan = if is_edit_in_place {
+        plan_update(&without_dead_nodes(&world, &status), target)
+    } else {
+        plan_update(&world, target)
+    };
     // The engine expects an even spread over the zones, which an autoscaler does not keep.
     if staged.changes.is_empty()
         && observed.is_rollout_complete()

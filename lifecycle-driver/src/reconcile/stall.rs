@@ -1,7 +1,7 @@
 //! Notices a wait without progress, and describes what it is waiting for.
 
 use lifecycle_core::{Code, Millis};
-use sdk_transport::{Error, Message};
+use sdk_transport::{Error, Message, Suggestion::Retry, message};
 
 use crate::{EventKind, Problem};
 
@@ -15,6 +15,8 @@ pub(crate) struct Awaited {
     description: String,
     evidence: Vec<(&'static str, String)>,
     hint: Message,
+    /// Whether more time is unlikely to end the wait, so that a timeout gives `hint` too.
+    needs_action: bool,
     /// A known cause of the wait. Its hint replaces any other.
     cause: Option<Problem>,
     /// The time without progress after which the wait is reported.
@@ -28,6 +30,7 @@ impl Awaited {
             description: format!("`{field}` of {object} to {goal}"),
             evidence: Vec::new(),
             hint: hint.into(),
+            needs_action: false,
             cause: None,
             patience_ms: STALL_AFTER_MS,
         }
@@ -44,6 +47,11 @@ impl Awaited {
         self
     }
 
+    pub(crate) fn needing_action(mut self, needs_action: bool) -> Self {
+        self.needs_action = needs_action;
+        self
+    }
+
     pub(crate) fn caused_by(mut self, cause: Option<&Problem>) -> Self {
         self.cause = cause.cloned();
         self
@@ -55,6 +63,9 @@ impl Awaited {
             Some(cause) => error
                 .with_evidence("cause", &cause.message)
                 .with_hint(cause.to_message(&cause.hint)),
+            None if self.needs_action => {
+                error.with_hint(message![self.hint.clone(), "; then repeat ", Retry])
+            }
             None => error,
         }
     }

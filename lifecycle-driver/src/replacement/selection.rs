@@ -119,7 +119,8 @@ fn select_nodes(
     };
     if let Some(name) = options.nodes.iter().find(is_unknown) {
         let known = nodes.map(|node| node.name.clone()).collect();
-        return Err(not_found(format!("node \"{name}\""), "nodes", known));
+        let hint = "pass one of these nodes; a node that has been replaced is no longer listed";
+        return Err(not_found(format!("node \"{name}\""), "nodes", known).with_hint(hint));
     }
 
     let mut record = build_record(options, facts, |_| true);

@@ -1,9 +1,10 @@
 //! The rule for which nodes a run does not wait, because they were dead before it. Performs no I/O.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Timings, ms_of};
-use sdk_transport::message;
+use lifecycle_core::{Timings, Tri, World, ms_of};
+use sdk_transport::{Message, message};
 
 use super::{ObservedNode, Status};
 use crate::cluster_worker_access::{is_unhealthy, suggest_replacement};
@@ -66,9 +67,25 @@ impl DeadNodes {
 pub(crate) fn sick_node_warning(cluster: &str, node: &ObservedNode) -> Problem {
     let state = if node.ready { "unhealthy" } else { "not ready" };
     let message = format!("node {} of pool \"{}\" is {state}", node.name, node.pool);
-    let hint = message![
+    Problem::warning(NODE_NOT_READY, message).hint(sick_node_hint(cluster, node))
+}
+
+pub(crate) fn sick_node_hint(cluster: &str, node: &ObservedNode) -> Message {
+    message![
         "check its machine and its kubelet, or replace it with ",
         suggest_replacement(cluster, &node.name)
-    ];
-    Problem::warning(NODE_NOT_READY, message).hint(hint)
+    ]
+}
+
+/// Returns the world in which to plan an edit that touches no node, and so waits for no dead one.
+pub(crate) fn without_dead_nodes<'a>(world: &'a World, status: &Status) -> Cow<'a, World> {
+    let mut world = Cow::Borrowed(world);
+    for dead in status.nodes.iter().filter(|node| is_unhealthy(node)) {
+        let mut nodes = world.to_mut().observed.nodes.iter_mut();
+        if let Some(node) = nodes.find(|node| node.id == dead.name) {
+            node.ready = Tri::from(true);
+            node.joined_ms = Some(node.created_ms);
+        }
+    }
+    world
 }

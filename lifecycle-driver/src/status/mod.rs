@@ -449,7 +449,7 @@ pub(crate) fn cluster_timeout_error(cluster: &str, elapsed_ms: Millis, last: &St
     let goal = if is_deleting { "deleted" } else { "ready" };
     let message =
         format!("timed out after {elapsed} waiting for cluster \"{cluster}\" to be {goal}");
-    let ready = count(last.nodes.iter().filter(|node| node.ready));
+    let ready = count(last.nodes.iter().filter(|it| it.ready && !it.is_deleting()));
     let error = Error::new(ErrorKind::Timeout, message)
         .with_evidence("status", last.describe())
         .with_evidence("ready nodes", format!("{ready} of {}", last.nodes.len()));

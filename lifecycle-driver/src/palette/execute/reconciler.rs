@@ -137,7 +137,7 @@ impl<'a> UpdateReconciler<'a> {
         let mut goal = UpdateGoal::for_update(diff);
         goal.ignores_pending_repave = !binding.may_cause_repave();
         let run = RunFacts {
-            is_edit_in_place: !diff.changes.steps.is_empty() && !diff.changes.needs_maas(),
+            is_edit_in_place: diff.changes.is_edit_in_place(),
             is_canary: context.limits.is_canary,
             control_plane: &source.document.control_plane.name,
             timings: &context.policy.timings,

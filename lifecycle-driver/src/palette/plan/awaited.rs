@@ -6,13 +6,14 @@ use lifecycle_core::{MachineStatus, Timings, ms_of};
 use palette_client::rollout::QUIET_MARGIN_MS;
 use sdk_transport::{Suggestion, message};
 
+use crate::cluster_worker_access::is_unhealthy;
 use crate::deletion::awaited_release;
 use crate::palette::observe::nodes::is_ready_and_staying;
 use crate::palette::store::cluster::{describe_reported_faults, describe_unmet_conditions};
 use crate::reconcile::Awaited;
 use crate::remaining::{RemainingWork, WorkKind};
 use crate::status::count;
-use crate::status::dead_nodes::has_stopped;
+use crate::status::dead_nodes::sick_node_hint;
 use crate::{ObservedNode, Status};
 
 pub(crate) const CHECK_PALETTE: &str = "check the cluster's events and its gateway in the Palette UI; Palette continues if you stop waiting";
@@ -44,7 +45,7 @@ impl Expectation<'_> {
         let is_awaited = |node: &&ObservedNode| self.sizes.contains_key(&*node.pool);
         let unready = nodes.find(|node| is_awaited(node) && !is_ready_and_staying(node));
         if let Some(node) = unready {
-            return awaited_node(node, status, self.timings);
+            return awaited_node(self.cluster, node, status, self.timings);
         }
         if !status.is("Running") {
             return Awaited::new("status.state", &cluster, "be Running", CHECK_PALETTE)
@@ -112,12 +113,16 @@ impl Expectation<'_> {
     }
 }
 
-fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awaited {
+fn awaited_node(cluster: &str, node: &ObservedNode, status: &Status, timings: &Timings) -> Awaited {
     if node.name.is_empty() {
         let object = format!("a new node of pool \"{}\"", node.pool);
-        let hint = "check that MAAS has a free machine for the pool";
+        let zone = node.zone.as_ref();
+        let zone = zone.map_or_else(String::new, |zone| format!(" in zone \"{zone}\""));
+        let hint = format!("check that MAAS has a free machine for the pool{zone}");
+        let faults = describe_reported_faults(status);
         return Awaited::new("spec.hostname", &object, "be set", hint)
-            .with_evidence("Palette reports", describe_reported_faults(status));
+            .needing_action(!faults.is_empty())
+            .with_evidence("Palette reports", faults);
     }
 
     let object = format!("node \"{}\"", node.name);
@@ -138,9 +143,9 @@ fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awai
         let usual_ms = if node.has_joined() { 0 } else { ms_of(usual_s) };
         let hint = "read the cluster's events in the Palette UI, or have a MAAS administrator check the machine";
         Awaited::new("status.ready", &object, "be true", hint).usually_within(usual_ms)
-    } else if has_stopped(node, status, timings) {
-        let hint = "check its machine and its kubelet, or replace the node with `replace`";
-        Awaited::new("status.ready", &object, "be true", hint)
+    } else if is_unhealthy(node) {
+        let hint = sick_node_hint(cluster, node);
+        Awaited::new("status.ready", &object, "be true", hint).needing_action(true)
     } else {
         let hint = message![
             "a deployment can take this long; to look for a fault, use ",

@@ -259,6 +259,10 @@ impl ChangeSet {
         resizes || self.steps.iter().any(moves_machines)
     }
 
+    pub(crate) fn is_edit_in_place(&self) -> bool {
+        !self.steps.is_empty() && !self.needs_maas()
+    }
+
     pub(crate) fn add_settings_change(
         &mut self,
         request: UpdateRequest,

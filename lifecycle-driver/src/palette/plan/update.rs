@@ -1,5 +1,6 @@
 //! Update planning: builds the diff of an observed cluster, and validates the update. Makes no writes.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{ClusterDocument, document_path};
@@ -47,6 +48,7 @@ use crate::plan::plan_update;
 use crate::preflight::constraints::check_unsent_constraints;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::reconcile::on_heap;
+use crate::status::dead_nodes::without_dead_nodes;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::{Change, DocumentRef, Problem, Status};
 
@@ -247,7 +249,12 @@ fn validate_update(
         locate(finding.into(), source)
     }));
 
-    let mut plan = plan_update(&diff.world, diff.target.clone());
+    let world = if diff.changes.is_edit_in_place() {
+        without_dead_nodes(&diff.world, &diff.status)
+    } else {
+        Cow::Borrowed(&diff.world)
+    };
+    let mut plan = plan_update(&world, diff.target.clone());
     plan.pack_values = Some(all_value_changes(&diff.profiles));
     if is_gateway_cluster(source.document) {
         adapt_plan_to_gateway(&mut plan);
