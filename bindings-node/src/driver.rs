@@ -4,7 +4,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use lifecycle_driver::{
     Driver, ManagementCluster, Remainder, WatchOptions, document,
-    ffi::{self, AnyDriver, RunRequest},
+    ffi::{self, AnyDriver},
     pools::{HookReplies, HookedOperation, OperationItem, PoolDriver},
 };
 use napi::{
@@ -206,8 +206,7 @@ impl NativeOperation {
         Self::default()
     }
 
-    /// Validates the arguments and prepares the operation. `hooks` names the caller's hooks. Returns an empty JSON
-    /// envelope.
+    /// Validates the arguments and prepares the operation. Returns an empty JSON envelope.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -218,16 +217,13 @@ impl NativeOperation {
         driver: &NativeDriver,
         name: String,
         arguments: String,
-        hooks: Vec<String>,
-        limits: String,
         environment: String,
     ) -> String {
         let begin = || {
-            let mut driver = driver.require_driver()?;
-            driver = driver.limited(&parse_json::<RunRequest>(&limits)?)?;
+            let driver = driver.require_driver()?;
             let arguments = parse_json(&arguments)?;
             let environment = call::parse_environment(&environment)?;
-            let start = || driver.start(&name, arguments, &hooks);
+            let start = || driver.start(&name, &arguments);
             Ok((environment.clone().within(start)?, environment))
         };
         to_json_envelope(begin().map(|(operation, environment)| {

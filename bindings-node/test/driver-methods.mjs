@@ -18,7 +18,8 @@ export const secondArguments = {
 };
 
 export const toSnakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-const methodsOf = (driver) => Object.getOwnPropertyNames(Object.getPrototypeOf(driver)).filter((name) => name !== 'constructor');
+const methodsOf = ({ constructor }) => [constructor, Object.getPrototypeOf(constructor)]
+  .flatMap((it) => Object.getOwnPropertyNames(it.prototype)).filter((name) => name !== 'constructor');
 
 /** Returns a driver for each back end, from the environment. */
 export function createDrivers(servers) {

@@ -75,5 +75,5 @@ export async function check(document: ClusterFields, maas: MaasClient, options?:
   if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
   const driver = new NativeDriver();
   open(driver.open(maas._connection.native, undefined, '{}'));
-  return runQuery(driver, 'check_manifests', 'Preflight', written(document), options);
+  return runQuery(driver, 'check_manifests', 'Preflight', { target: written(document) }, options);
 }

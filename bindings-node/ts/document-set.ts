@@ -2,7 +2,6 @@
 
 import { fileURLToPath } from 'node:url';
 
-import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import {
   ClusterDocument, type ClusterInput, GatewayDocument, type GatewayDocumentInput, PoolsDocument, ProfileDocument, type ProfileDocumentInput, withSource, Written, written,
@@ -10,12 +9,11 @@ import {
 import { invalidInput } from './error.js';
 import type {
   DocumentKind, GatewayDocument as GatewayFields, PoolsDocument as PoolsFields, Problem,
-  ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
+  ProfileDocument as ProfileFields, SavedPlan,
 } from './lifecycle-types.js';
-import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { type AllowOptions, APPLY_OPTIONS, APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type PruneOptions, type WindowOptions } from './operation-options.js';
-import { type Hooks, Operation } from './operation.js';
-import { knownOptions, optionsOf } from './plain-data.js';
+import { lifecycle, lifecycleAsync } from './native.js';
+import type { OperationOptions } from './operation-options.js';
+import { knownOptions } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
 
 /** A document of any kind. */
@@ -35,27 +33,6 @@ export interface PlannedDocument {
   /** The saved plan. */
   agreement?: SavedPlan | null;
 }
-
-/** How the documents of a {@link DocumentSet} share a run. The total time of a preview reflects these options. */
-export interface SetScheduleOptions {
-  /**
-   * The maximum number of documents that run at once. A document starts only if the free machines and addresses cover
-   * the peaks of all running documents. Default: 1.
-   */
-  concurrency?: number | undefined;
-  /** Start no document after a failure. */
-  failFast?: boolean | undefined;
-}
-
-/** Options for deleting a {@link DocumentSet}. `timeoutMs` applies to each document. */
-export interface SetLimits extends AllowOptions, SetScheduleOptions, Omit<OperationLimits, 'plan'> {
-  /** The approved plan. If the operation would change anything beyond it, it fails with `PLAN_CHANGED`. */
-  plan?: SetPlan;
-}
-
-/** Options for applying a {@link DocumentSet}. `maxLost` limits the whole run. */
-export interface SetApplyOptions
-  extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan'> {}
 
 /** Options for {@link DocumentSet.read}. */
 export interface ReadOptions extends OperationOptions {
@@ -179,38 +156,4 @@ function toDocument(kind: DocumentKind, fields: DocumentInput, warnings: Problem
 /** @internal Returns a set in the format of the native module. */
 export function setArgument(set: DocumentSet): { documents: object[]; unused_patterns: string[] } {
   return { documents: set.documents.map(written), unused_patterns: unusedPatterns.get(set) ?? [] };
-}
-
-/** @internal Returns the argument of a set's preview, and the options that remain for the call. */
-export function setPreviewArgument(
-  set: DocumentSet, given: (OperationOptions & AllowOptions & PruneOptions & SetScheduleOptions) | undefined,
-): { argument: object; options: OperationOptions } {
-  const { concurrency, failFast, prune, allow, ...options } = optionsOf(given);
-  return { argument: { ...setArgument(set), options: { concurrency, failFast, prune, allow } }, options };
-}
-
-const SET_OPTIONS = {
-  delete: ['signal', 'timeoutMs', 'plan', 'concurrency', 'failFast', 'allow'],
-  apply: APPLY_OPTIONS,
-};
-
-/** @internal Starts applying or deleting a set. Later objects in `options` override earlier ones. */
-export function startSetOperation(
-  driver: NativeDriver, name: 'apply' | 'delete', set: DocumentSet, options: (object | undefined)[], hooks: Hooks = {},
-): Operation<SetOutcome> {
-  return new Operation(driver, name, 'SetOutcome', () => {
-    const merged = Object.assign({}, ...options.map((it) => optionsOf(it))) as OperationLimits & Pick<GatewayApplyOptions, 'bootstrapKubeconfig'>;
-    checked(merged, SET_OPTIONS[name], name);
-    const { signal, timeoutMs, bootstrapKubeconfig, ...own } = merged;
-
-    // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.
-    const limits = Object.entries(own).filter(([key]) => key === 'plan' || key === 'maxLost');
-    const given = { ...withSnakeCase(own, APPROVALS), ...Object.fromEntries(limits.map(([key, value]) => [key, pathIfUrl(value ?? null)])) };
-    return {
-      given: { ...setArgument(set), options: given },
-      options: { timeoutMs, ...(signal && { signal }), ...(bootstrapKubeconfig !== undefined && { bootstrapKubeconfig }) },
-      known: SET_OPTIONS[name],
-      hooks,
-    };
-  });
 }

@@ -48,7 +48,7 @@ export interface NativeDriver {
 
 /** @internal */
 export interface NativeOperation {
-  begin(driver: NativeDriver, name: string, arguments_: string, hooks: string[], options: string, environment: string): string;
+  begin(driver: NativeDriver, name: string, arguments_: string, environment: string): string;
   answer(question: number, failure: string | undefined, ready: boolean): void;
   run(options: string, handle: CallHandle, listener: () => void): Promise<string>;
   left(): string;

@@ -8,8 +8,7 @@ import { checkMayRun } from './driver-calls.js';
 import { invalidInput, PaletteMaasError } from './error.js';
 import type { Event, ObservedNode, Resource } from './lifecycle-types.js';
 import { environment, type NativeDriver, NativeOperation } from './native.js';
-import { type ApplyLimits, checked, limitsOf } from './operation-options.js';
-import { optionsOf } from './plain-data.js';
+import { checked, type OperationOptions } from './operation-options.js';
 import { WatchedPromise } from './watched-promise.js';
 import { inWordsToo } from './words.js';
 
@@ -31,13 +30,11 @@ export class OperationStopped extends Error {
 /** @internal The user's hooks for an operation, keyed by their names in the native module. */
 export type Hooks = Record<string, (machine: ObservedNode) => unknown>;
 
-/** @internal The arguments, options and hooks for starting an operation. */
+/** @internal The arguments, hooks and signal for starting an operation. */
 export interface Wanted {
-  given: unknown;
-  options?: ApplyLimits | null | undefined;
-  /** The valid keys of `options`. */
-  known?: string[];
-  hooks?: Hooks;
+  given: object;
+  hooks: Hooks;
+  signal: OperationOptions['signal'];
 }
 
 interface Question {
@@ -249,14 +246,13 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   async #run(driver: NativeDriver, kind: string, wanted: () => Wanted): Promise<T> {
     const signals = [this.#stopper.signal];
     try {
-      const { given, options, known, hooks = {} } = wanted();
+      const { given, hooks, ...options } = wanted();
       this.#hooks = hooks;
-      const limits = optionsOf(options);
-      const { signal: its } = checked(limits, known, this.#name);
+      const { signal: its } = checked(options);
       if (its) signals.push(its);
       const signal = AbortSignal.any(signals);
       checkMayRun(driver, this.#name);
-      open(this.#native.begin(driver, this.#name, stringify(given as object), Object.keys(hooks), stringify(limitsOf(limits)), environment()));
+      open(this.#native.begin(driver, this.#name, stringify(given), environment()));
       running.add(this);
       const onEvent = (message: unknown): void => {
         const [event, line] = message as [Event, string | null];

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_driver::{
     ManagementCluster, WatchOptions, document,
-    ffi::{self, AnyDriver, RunRequest},
+    ffi::{self, AnyDriver},
     pools::PoolDriver,
 };
 use pyo3::prelude::*;
@@ -187,40 +187,24 @@ impl Driver {
     }
 
     /// Returns the kubeconfig of a cluster.
-    #[pyo3(signature = (cluster, timeout = None))]
+    #[pyo3(signature = (given, timeout = None))]
     fn kubeconfig(
         &self,
         py: Python<'_>,
-        cluster: &Bound<'_, PyAny>,
+        given: &Bound<'_, PyAny>,
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
         let driver = self.backend.clone();
-        let cluster = python_to_json(cluster, "")?;
+        let given = python_to_json(given, "")?;
         self.run_query(py, "kubeconfig", timeout, async move {
-            ffi::read_kubeconfig(&driver, cluster).await
+            ffi::read_kubeconfig(&driver, given).await
         })
     }
 
     /// Starts an operation by name.
-    ///
-    /// `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `plan` and `max_lost`.
-    #[pyo3(signature = (name, given, hooks = Vec::new(), limits = None))]
-    #[allow(clippy::needless_pass_by_value, reason = "PyO3 passes lists by value")]
-    fn start(
-        &self,
-        name: &str,
-        given: &Bound<'_, PyAny>,
-        hooks: Vec<String>,
-        limits: Option<&Bound<'_, PyAny>>,
-    ) -> PyResult<Operation> {
-        let mut driver = self.backend.clone();
-        if let Some(limits) = limits {
-            let limits: RunRequest = from_python("", limits, Quoting::Plain)?;
-            driver = driver.limited(&limits).map_err(|error| to_py_err(&error))?;
-        }
-        let operation = driver
-            .start(name, python_to_json(given, "")?, &hooks)
-            .map_err(|error| to_py_err(&error))?;
+    fn start(&self, name: &str, given: &Bound<'_, PyAny>) -> PyResult<Operation> {
+        let operation = self.backend.start(name, &python_to_json(given, "")?);
+        let operation = operation.map_err(|error| to_py_err(&error))?;
         Ok(Operation::new(operation, self.provenance_for(name)))
     }
 }

@@ -1,24 +1,47 @@
 //! Methods that several drivers have, defined once so that they have the same names as in Python and Node.js.
 
-/// Defines the setters of a driver that has `context.watch` and `context.limits`.
+/// Defines the setters for the defaults that every driver has.
 macro_rules! run_setters {
     () => {
         /// Sets the time between two polls. Default: 20 seconds, and 50 seconds in a long wait for a cluster or gateway.
         #[must_use]
         pub fn interval(mut self, interval: std::time::Duration) -> Self {
-            self.context.watch = self.context.watch.interval(interval);
+            self.context.watch = self.context.watch.clone().interval(interval);
             self
         }
 
         /// Sets the maximum duration of an operation. Default: 24 hours, or twice the planned duration if that is longer.
         #[must_use]
         pub fn timeout(mut self, timeout: std::time::Duration) -> Self {
-            self.context.watch = self.context.watch.timeout(timeout);
+            self.context.watch = self.context.watch.clone().timeout(timeout);
+            self
+        }
+
+        /// Sets [`interval`](Self::interval) and [`timeout`](Self::timeout) together.
+        #[must_use]
+        pub fn watch(mut self, options: crate::WatchOptions) -> Self {
+            self.context.watch = options;
+            self
+        }
+
+        /// Restricts operations to a saved plan, which is the `agreement` of a preview. An operation that needs more
+        /// finishes the work in progress, and then fails with `PLAN_CHANGED`.
+        #[must_use]
+        pub fn plan(mut self, agreement: &crate::SavedPlan) -> Self {
+            self.context.limits.agreement = Some(std::sync::Arc::new(agreement.decode()));
+            self
+        }
+
+        /// Sets the maximum number or percentage of in-use machines that an operation may release or redeploy. An
+        /// operation that would exceed it does not start. Overrides `max_lost` in the document.
+        #[must_use]
+        pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
+            self.context.limits.max_lost = Some(limit);
             self
         }
 
         /// Makes an operation fail after three successive failed attempts to add a node. Otherwise it warns, and keeps
-        /// waiting. For a set of documents, this also sets [`SetOptions::fail_fast`](crate::SetOptions::fail_fast).
+        /// waiting. For a set of documents, this also sets [`RunOptions::fail_fast`](crate::RunOptions::fail_fast).
         #[must_use]
         pub fn fail_fast(mut self, fail_fast: bool) -> Self {
             self.context.limits.fails_fast = fail_fast;

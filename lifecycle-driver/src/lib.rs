@@ -22,6 +22,7 @@ pub mod any;
 mod calendar;
 mod cluster_api;
 mod cluster_worker_access;
+mod command;
 mod deletion;
 mod denied_reads;
 #[doc(hidden)]
@@ -50,6 +51,8 @@ mod region;
 mod releases;
 mod remaining;
 mod replacement;
+mod run_context;
+mod run_options;
 mod set;
 #[doc(hidden)]
 pub mod simulated_host;
@@ -57,12 +60,13 @@ mod status;
 pub mod stored_file;
 mod time_zone_hint;
 mod warning_codes;
+mod with_options;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
 pub use any::offline_preview::OfflinePreview;
 pub use deletion::{DeletedCluster, DeletionPreview, LEFTOVERS, Leftover};
-pub use document::{ClusterDocument, DocumentRef, GatewayDocument};
+pub use document::{AsDocument, ClusterDocument, DocumentRef, GatewayDocument};
 pub use gate::protections::IN_MAINTENANCE;
 pub use gate::risks::{DATA_LOSS, NO_DRAIN, REPLACEMENT, Risk};
 pub use gate::unchecked::HIDDEN_MACHINE;
@@ -82,9 +86,7 @@ pub use plan::endpoints::Endpoints;
 pub use plan::line::{Line, LineKind};
 pub use plan::loss_limit::TOO_MANY_LOST;
 pub use plan::operation_plan::{AffectedResource, PLAN_CHANGED, Purpose};
-pub use plan::preview::{
-    APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
-};
+pub use plan::preview::{APPROVAL_NEEDED, AppliedCluster, ClusterPreview, Unfinished};
 #[doc(hidden)]
 pub use plan::render::PlanView;
 pub use plan::saved_plan::SavedPlan;
@@ -103,11 +105,12 @@ pub use reconcile::updates::OperationUpdate;
 pub use region::OTHER_REGION;
 pub use remaining::{RemainingWork, WorkKind, WorkState};
 pub use replacement::{ReplaceOptions, ReplacedNodes};
+pub use run_options::{ApplyOptions, RunOptions, SetOptions};
 #[doc(hidden)]
 pub use set::stepwise;
 pub use set::{
     DocumentCheck, DocumentOutcome, DocumentPreview, DocumentSet, NOT_STARTED, ReadOptions,
-    SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview,
+    SetCheck, SetOutcome, SetPlan, SetPreview,
 };
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{

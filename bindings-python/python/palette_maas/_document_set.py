@@ -10,7 +10,6 @@ from typing import Any, cast, overload
 from . import _native, errors
 from ._calls import checked
 from ._documents import ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument, _Document, _written
-from ._native import ANY
 from ._warning import warn
 from .lifecycle_types import SetPreview
 
@@ -140,10 +139,6 @@ def _to_document(kind: str, fields: Mapping[str, Any]) -> AnyDocument:
     return cast(AnyDocument, fields) if isinstance(fields, _Document) else _CLASSES[kind].from_dict(fields)
 
 
-def _set_argument(documents: DocumentSet, *, plan: object = ANY, **options: object) -> Any:
-    """Returns a set and the options of its call in the format of the native module."""
-    return {
-        "documents": [_written(document) for document in documents],
-        "unused_patterns": documents._unused_patterns,
-        "options": {"plan": plan, **options},
-    }
+def _set_argument(documents: DocumentSet) -> object:
+    """Returns a set in the format of the native module."""
+    return {"documents": [_written(document) for document in documents], "unused_patterns": documents._unused_patterns}

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-import functools
 import inspect
 import sys
 from collections.abc import Callable
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from ._native import advice_for_method
 from ._near import missing
+
+F = TypeVar("F", bound=Callable[..., Any])
 
 _unmarked: list[Any] = []
 
@@ -22,6 +23,12 @@ def mark_awaitable(function: Callable[..., Any]) -> None:
     else:
         _unmarked.append(function)
         apply_marks()
+
+
+def awaitable(function: F) -> F:
+    """`mark_awaitable` as a decorator."""
+    mark_awaitable(function)
+    return function
 
 
 def apply_marks() -> None:
@@ -67,13 +74,6 @@ class Patchable:
 
     _apply_marks = MarksOnInspection()
 
-    def __init_subclass__(cls) -> None:
-        super().__init_subclass__()
-        if vars(cls).get("_awaited"):
-            for name, method in vars(cls.__mro__[1]).items():
-                if not name.startswith("_") and returns(method, "Operation["):
-                    setattr(cls, name, _awaitable_copy(method))
-
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
 
         def __getattr__(self, name: str) -> object:
@@ -96,14 +96,3 @@ def is_sdk_class(instance: object) -> bool:
 def returns(function: object, *type_names: str) -> bool:
     """Returns whether the function's return annotation starts with one of the names."""
     return str(getattr(function, "__annotations__", {}).get("return")).startswith(type_names)
-
-
-def _awaitable_copy(method: Callable[..., Any]) -> Callable[..., Any]:
-    """The blocking driver shares the method, and its mocks must not be awaitable."""
-
-    @functools.wraps(method)
-    def copy(*arguments: Any, **options: Any) -> Any:
-        return method(*arguments, **options)
-
-    mark_awaitable(copy)
-    return copy

@@ -224,13 +224,10 @@ class Driver:
         """Creates a driver from a MAAS client and a Cluster API management cluster."""
     def ask(self, name: str, given: Any, timeout: float | timedelta | None = None) -> Any:
         """Calls a driver method that returns a single result, such as `check` or `preview`, by name."""
-    def kubeconfig(self, cluster: object, timeout: float | timedelta | None = None) -> Any:
-        """Returns the kubeconfig of the named cluster."""
-    def start(self, name: str, given: Any, hooks: list[str] = ..., limits: Any = None) -> Operation:
-        """Starts an operation by name.
-
-        `hooks` names the hooks that the caller provides. `limits` holds `timeout_ms`, `plan` and `max_lost`.
-        """
+    def kubeconfig(self, given: object, timeout: float | timedelta | None = None) -> Any:
+        """Returns the kubeconfig of a cluster."""
+    def start(self, name: str, given: Any) -> Operation:
+        """Starts an operation by name."""
 
 @final
 class Operation:

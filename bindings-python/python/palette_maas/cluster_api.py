@@ -83,7 +83,7 @@ def check(
 
     awaited = isinstance(maas, AsyncClient)
     driver = _native.Driver(client, None, awaited, {}, None, None)
-    answer = driver.ask("check_manifests", _written(document), timeout)
+    answer = driver.ask("check_manifests", {"target": _written(document)}, timeout)
     if not awaited:
         return given(Preflight, answer)
 

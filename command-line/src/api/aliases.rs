@@ -6,7 +6,7 @@ use std::ffi::OsString;
 
 use clap::{Arg, Command, ValueEnum};
 
-use crate::api::normalize_args::{
+use crate::api::call_names::{
     canonicalize_subcommand_names, find_resources_matching_user_spelling, singularize_resource_name,
 };
 use crate::api::{self, ApiCommands};

@@ -11,7 +11,7 @@ use super::{
     build_api_command_tree, find_selected_subcommand, group_api_calls_by_resource,
     list_api_call_arguments, parse_global_args,
 };
-use crate::api::normalize_args::canonicalize_subcommand_names;
+use crate::api::call_names::canonicalize_subcommand_names;
 
 /// An API command whose arguments may be incomplete.
 pub(crate) struct PartialCommand {

@@ -6,6 +6,7 @@
 mod alias_tests;
 pub(crate) mod aliases;
 pub(crate) mod argument_values;
+mod call_names;
 mod clap_builder;
 mod completion_parser;
 mod deletion_prompt;

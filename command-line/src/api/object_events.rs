@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use sdk_transport::{Error, ErrorKind};
 
-use super::normalize_args::{canonicalize_subcommand_names, find_resources_matching_user_spelling};
+use super::call_names::{canonicalize_subcommand_names, find_resources_matching_user_spelling};
 use super::{ApiCall, group_api_calls_by_resource};
 use crate::invocation::{ExitReason, Invocation};
 

@@ -161,14 +161,13 @@ pub(crate) async fn run(
         documents.iter().map(Some),
     )?;
 
-    let limited = |driver: AnyDriver| {
-        driver
-            .with_limits(None, arguments.max_lost)
-            .ignore_windows(arguments.ignore_windows)
-            .prune(arguments.prune)
-            .allow(arguments.allow.risks())
-            .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig())
-    };
+    let mut options = arguments.bootstrap.to_options();
+    options.max_lost = arguments.max_lost;
+    let options = options
+        .ignore_windows(arguments.ignore_windows)
+        .prune(arguments.prune)
+        .allow(arguments.allow.risks());
+    let limited = |driver: AnyDriver| driver.with_defaults(&options);
     let members = invocation
         .create_set_members(backend, documents, limited)
         .await?;

@@ -114,8 +114,6 @@ impl Change for Repairs<'_> {
     }
 
     fn review(&self, preview: &RepairPreview) -> Result<Review, Error> {
-        self.invocation
-            .remember_printed_plan_warnings(&preview.warnings);
         let names = self.options.machines.join(", ");
         let prompt = format!("Restart {names}, and power-cycle if the restart does not help?");
         Ok(Review {
@@ -176,10 +174,11 @@ pub(crate) async fn run(
         (servers, preview)
     } else {
         let servers_of = |driver: &AnyDriver| {
-            let driver = arguments
+            let options = arguments
                 .wait
-                .limit(driver.clone())
+                .to_options()
                 .ignore_windows(arguments.ignore_windows);
+            let driver = driver.clone().with_defaults(&options);
             let servers = driver
                 .allow(arguments.allow.risks())
                 .servers(&name, document)?;

@@ -84,6 +84,7 @@ pub(crate) async fn review_and_run<C: Change>(
 
         omit_need_for_maas(&mut review.view);
         log_plan(&review.view);
+        invocation.remember_printed_plan_warnings(review.view.problems_mut());
         if !review.is_feasible {
             change.after_blocked_plan().await;
             if !is_human_readable_format(invocation) {

@@ -175,8 +175,6 @@ impl Change for Service<'_> {
     }
 
     fn review(&self, preview: &ServicePreview) -> Result<Review, Error> {
-        self.invocation
-            .remember_printed_plan_warnings(&preview.warnings);
         let mut view = preview.view(shows_all(self.invocation));
         view.endpoints = self.targets.names();
 
@@ -227,8 +225,11 @@ pub(crate) async fn run(
     let document = document.as_ref();
 
     let servers_of = |driver: &AnyDriver| {
-        let driver = arguments.wait.limit(driver.clone());
-        let driver = driver.ignore_windows(arguments.ignore_windows);
+        let options = arguments
+            .wait
+            .to_options()
+            .ignore_windows(arguments.ignore_windows);
+        let driver = driver.clone().with_defaults(&options);
         let servers = driver
             .allow(arguments.allow.risks())
             .servers(&name, document)?;

@@ -6,6 +6,7 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::SecretSource;
+use lifecycle_driver::RunOptions;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, Described, check_without_management};
 use lifecycle_driver::pools::{PoolDriver, for_one_command};
 use lifecycle_driver::stepwise::{SetMember, check_members};
@@ -135,6 +136,11 @@ pub(crate) struct BootstrapArgs {
 impl BootstrapArgs {
     pub(crate) fn kubeconfig(&self) -> Option<&Path> {
         self.bootstrap_kubeconfig.as_deref()
+    }
+
+    pub(crate) fn to_options(&self) -> RunOptions {
+        let path = self.kubeconfig().into_iter();
+        path.fold(RunOptions::new(), RunOptions::bootstrap_kubeconfig)
     }
 
     /// Returns the option in the form that `reject_inapplicable_options` takes.
@@ -302,7 +308,7 @@ impl Invocation {
                 Ok(driver) => members.push(SetMember {
                     document: document.clone(),
                     driver: driver
-                        .with_bootstrap_kubeconfig(bootstrap.kubeconfig())
+                        .with_defaults(&bootstrap.to_options())
                         .allow(allow.risks()),
                 }),
                 Err(error) => without_driver.push((index, error)),

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use clap::Args;
-use lifecycle_driver::Driver;
 use lifecycle_driver::any::AnyDriver;
+use lifecycle_driver::{Driver, RunOptions};
 
 use crate::commands::service_machines::parse_timeout;
 
@@ -16,8 +16,14 @@ pub(crate) struct TimeoutArgs {
 }
 
 impl TimeoutArgs {
+    pub(crate) fn to_options(self) -> RunOptions {
+        self.timeout
+            .into_iter()
+            .fold(RunOptions::new(), RunOptions::timeout)
+    }
+
     pub(crate) fn limit(self, driver: AnyDriver) -> AnyDriver {
-        self.timeout.into_iter().fold(driver, AnyDriver::timeout)
+        driver.with_defaults(&self.to_options())
     }
 
     pub(crate) fn limit_palette(self, driver: Driver) -> Driver {

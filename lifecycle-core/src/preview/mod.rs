@@ -144,10 +144,9 @@ pub(crate) fn preview_with(
         let outcome = scope.run_simulation(Pace::P50, PlanDetail::Steps, is_cancelled);
         is_spare_machine_useless = outcome.is_spare_machine_useless;
         let mut plan = outcome.plan;
-        plan.duration_p90_s = scope
-            .run_simulation(Pace::P90, PlanDetail::Totals, is_cancelled)
-            .plan
-            .duration_p50_s;
+        // A node that is overdue at the median pace starts again, whereas at a slow pace it may be nearly ready.
+        let slow = scope.run_simulation(Pace::P90, PlanDetail::Totals, is_cancelled);
+        plan.duration_p90_s = slow.plan.duration_p50_s.max(plan.duration_p50_s);
         for blocker in &mut plan.blockers {
             halt::add_blocker_details(blocker, &scope.world);
         }

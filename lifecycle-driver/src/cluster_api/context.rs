@@ -6,20 +6,19 @@ use cluster_api::APPROVED_ANNOTATION;
 use futures_util::future::try_join_all;
 use http::{Method, header};
 use jiff::fmt::rfc2822;
-use lifecycle_core::{Millis, Policy};
-use sdk_transport::{Clock, Error, ErrorKind};
+use lifecycle_core::Millis;
+use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
 
 use super::object::{CLUSTER, DELETE_FIRST_ANNOTATION, Kind, MACHINE, Object, REQUIRED_APIS};
+use crate::Endpoints;
 use crate::gate::Permit;
-use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
 use crate::plan::digest::{CachedKey, DigestKey};
-use crate::plan::safety_limits::OperationLimits;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_with_limit};
 use crate::region::LocalClusters;
-use crate::{Endpoints, WatchOptions};
+use crate::run_context::{RunContext, extends_run_context};
 
 /// Maximum number of poll intervals to wait for an admission webhook that is restarting.
 const WEBHOOK_RETRIES: u32 = 30;
@@ -31,25 +30,17 @@ pub(super) const CLUSTER_NAME_LABEL: &str = "cluster.x-k8s.io/cluster-name";
 
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
+    pub(crate) run: RunContext,
     pub(crate) maas: maas_client::Client,
     pub(super) api: ApiServer,
     pub(super) namespace: String,
-    pub(super) clock: Clock,
-    pub(super) policy: Policy,
     pub(super) local_clusters: LocalClusters,
-    pub(crate) watch: WatchOptions,
-    pub(crate) limits: OperationLimits,
-    pub(crate) forecast: Forecast,
     pub(super) digest_key: CachedKey,
-    /// Whether `describe` exports credentials.
-    pub(crate) shows_secrets: bool,
 }
 
-impl Context {
-    pub(super) fn now_ms(&self) -> Millis {
-        self.clock.now().as_millisecond()
-    }
+extends_run_context!(Context);
 
+impl Context {
     /// Identifies the management cluster by the UID of `kube-system`, or by its address if that is unreadable.
     pub(super) async fn management_cluster_id(&self) -> Result<Endpoints, Error> {
         let path = "/api/v1/namespaces/kube-system";

@@ -13,6 +13,7 @@ use super::releases::{
     find_deletion_record, read_record, remove_deletion_record, save_deletion_record,
 };
 use super::watch::{ClusterWatcher, machine_as_created_resource};
+use crate::command::Command;
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
     with_erasure_if_planned,
@@ -20,7 +21,7 @@ use crate::deletion::{
 use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
 use crate::plan::operation_plan::OperationPlan;
-use crate::reconcile::{Reporter, Supervisor};
+use crate::reconcile::Reporter;
 use crate::releases::ReleaseRecord;
 use crate::replacement::after_deletion::{announce_keep_out, keep_machines_out};
 use crate::status::machine_tracking::AllocationTracker;
@@ -36,10 +37,14 @@ const GITOPS_MANAGERS: [(&str, &str); 4] = [
     ("helm-controller", "Flux"),
 ];
 
-pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluster> {
+pub(super) fn start_delete(
+    ctx: &Context,
+    command: Command,
+    name: &str,
+) -> Operation<DeletedCluster> {
     let ctx = ctx.clone();
     let name = name.to_owned();
-    let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
+    let supervisor = ctx.supervise(command, &name);
     Operation::start_keeping_warnings(supervisor, move |report| async move {
         delete_cluster(&ctx, &name, &report).await
     })

@@ -41,25 +41,24 @@ pub(crate) use self::preview::run_only_maas_checks;
 pub use self::preflight::check;
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use call_definitions::Setters;
 use futures_util::future::BoxFuture;
+use lifecycle_core::Policy;
 use lifecycle_core::spec;
-use lifecycle_core::{Pct, Policy};
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
 use self::context::Context;
+use crate::command::Command;
 use crate::gate::Assessment;
-use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
 use crate::kubernetes::kubeconfig_files::KubeconfigFiles;
-use crate::plan::safety_limits::OperationLimits;
+use crate::run_context::RunContext;
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterDocument, ClusterPreview, DeletedCluster, DeletionPreview,
-    DocumentRef, Operation, Preflight, SavedPlan, Status, WatchOptions,
+    AppliedCluster, ClusterDocument, ClusterPreview, DeletedCluster, DeletionPreview, DocumentRef,
+    Operation, Preflight, Status,
 };
 
 /// The cluster that runs the Cluster API controllers, and the namespace of the managed cluster's objects.
@@ -133,17 +132,12 @@ impl ClusterApiDriver {
         }?;
         let namespace = management.namespace.as_ref().or(api.namespace.as_ref());
         let context = Context {
-            clock: maas.clock().clone(),
+            run: RunContext::new(maas.clock().clone(), Policy::default()),
             maas,
             namespace: namespace.map_or("default", String::as_str).to_owned(),
             api,
-            policy: Policy::default(),
             local_clusters: crate::region::LocalClusters::default(),
-            watch: WatchOptions::default(),
-            limits: OperationLimits::default(),
-            forecast: Forecast::default(),
             digest_key: crate::plan::digest::CachedKey::default(),
-            shows_secrets: false,
         };
         Ok(Self { context })
     }
@@ -172,29 +166,6 @@ impl ClusterApiDriver {
         crate::holders::list_holders(&self.context.maas, vec![self])
     }
 
-    /// Sets the poll interval and the timeout of operations.
-    #[must_use]
-    pub fn watch(mut self, options: WatchOptions) -> Self {
-        self.context.watch = options;
-        self
-    }
-
-    /// Restricts operations to a saved plan, which a preview has in its `agreement`. An operation that would exceed
-    /// the plan finishes what it has started and fails with `PLAN_CHANGED`.
-    #[must_use]
-    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
-        self
-    }
-
-    /// Rejects operations that would release or redeploy more in-use machines than `limit`, a number or a
-    /// percentage. Overrides `max_lost` in the document.
-    #[must_use]
-    pub fn max_lost(mut self, limit: Pct) -> Self {
-        self.context.limits.max_lost = Some(limit);
-        self
-    }
-
     /// Checks that MAAS has what the provider needs and that the management cluster accepts the document's objects.
     ///
     /// Changes nothing and never fails: errors become findings. An unreachable management cluster is skipped.
@@ -216,13 +187,8 @@ impl ClusterApiDriver {
             .preview)
     }
 
-    /// Returns the operation that the runner runs for [`apply`](Self::apply).
-    pub(crate) fn start_apply(
-        &self,
-        document: DocumentRef<'_>,
-        options: &ApplyOptions,
-    ) -> Operation<AppliedCluster> {
-        reconciler::start_apply(&self.context, document, options.clone())
+    pub(crate) fn apply_cluster(&self, document: DocumentRef<'_>) -> Operation<AppliedCluster> {
+        reconciler::start_apply(&self.context, document)
     }
 
     /// Returns the plan for [`scale`](Self::scale), without changing anything.
@@ -350,6 +316,16 @@ impl ClusterApiDriver {
     /// [`LEFTOVERS`](crate::LEFTOVERS) if a machine is still allocated; [`Timeout`](sdk_transport::ErrorKind::Timeout); a
     /// failed request.
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
-        delete::start_delete(&self.context, name).map(DeletedCluster::check_released)
+        delete::start_delete(&self.context, Command::DeleteCluster, name)
+            .map(DeletedCluster::check_released)
+    }
+
+    /// Stops a cluster that is still being provisioned. Cluster API does that like [`delete`](Self::delete).
+    ///
+    /// # Errors
+    /// The errors of [`delete`](Self::delete).
+    pub fn abort(&self, name: &str) -> Operation<DeletedCluster> {
+        delete::start_delete(&self.context, Command::Abort, name)
+            .map(DeletedCluster::check_released)
     }
 }

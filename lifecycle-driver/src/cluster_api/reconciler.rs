@@ -22,8 +22,9 @@ use super::releases::{find_awaited_machine, finish_pool_removal, record_removed_
 use super::rollout_stages::{Stage, StagedChanges};
 use super::waits::Awaited;
 use super::watch::ClusterWatcher;
+use crate::command::Command;
 use crate::deletion::{awaited_release, cluster_deleting_error};
-use crate::gate::{Consent, Effect, Permit, Progress, Repave};
+use crate::gate::{Effect, Permit, Progress, Repave};
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_not_saved_warning,
     describe_replacement,
@@ -32,10 +33,10 @@ use crate::plan::binding::{Binding, concurrent_change_warning};
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, Supervisor, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::dead_nodes::{DeadNodes, RunFacts};
 use crate::status::node_attempts::NodeAttempts;
-use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Problem, Resource};
+use crate::{AppliedCluster, DocumentRef, Endpoints, Operation, Problem, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -428,19 +429,15 @@ impl Reconciler for ApplyReconciler<'_> {
     }
 }
 
-pub(super) fn start_apply(
-    ctx: &Context,
-    source: DocumentRef<'_>,
-    options: ApplyOptions,
-) -> Operation<AppliedCluster> {
+pub(super) fn start_apply(ctx: &Context, source: DocumentRef<'_>) -> Operation<AppliedCluster> {
     let mut ctx = ctx.clone();
     ctx.limits.versions.enable();
     let (document, positions) = source.into_owned();
-    let supervisor = Supervisor::new("apply", &document.name, &ctx.clock).limited_by(&ctx.watch);
+    let supervisor = ctx.supervise(Command::ApplyCluster, &document.name);
     Operation::start(supervisor, move |report| async move {
         let document = super::describe::unmask_addons(&ctx, &document).await?;
         let source = DocumentRef::from((&document, &positions));
-        let applied = apply_document(&ctx, source, &options, &report).await?;
+        let applied = apply_document(&ctx, source, &report).await?;
         record_ignored_values(&ctx, &document, &report).await;
         Ok(applied)
     })
@@ -449,7 +446,6 @@ pub(super) fn start_apply(
 pub(super) async fn apply_document(
     ctx: &Context,
     source: DocumentRef<'_>,
-    options: &ApplyOptions,
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let name = source.name();
@@ -463,7 +459,7 @@ pub(super) async fn apply_document(
     let in_use = proposal.in_use;
     let is_resumed = matches!(proposal.progress, Progress::Resumed { .. });
     let unchecked = proposal.unchecked_warning();
-    let permit = proposal.admit(&ctx.limits, Consent::without_waiting(options))?;
+    let permit = proposal.admit(&ctx.limits, ctx.consent.without_waiting())?;
     if let Some(warning) = &unchecked {
         report.warn(warning.clone());
     }

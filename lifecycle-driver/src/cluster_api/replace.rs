@@ -14,10 +14,11 @@ use super::machine_maintenance::read_protections;
 use super::object::{CLUSTER, Object, is_control_plane};
 use super::observe::{Snapshot, observe_existing_cluster, pool_name};
 use super::watch::ClusterWatcher;
+use crate::command::Command;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Effect, Permit, Protections};
 use crate::plan::approval::approval_not_saved_warning;
-use crate::reconcile::{Awaited, Reporter, Supervisor};
+use crate::reconcile::{Awaited, Reporter};
 use crate::replacement::back_end::{
     ClusterFacts, ClusterNodes, Environment, Health, PoolFacts, Rollout,
 };
@@ -50,7 +51,7 @@ pub(super) fn start_replace(
     options: &ReplaceOptions,
 ) -> Operation<ReplacedNodes> {
     let (ctx, name, options) = (ctx.clone(), name.to_owned(), options.clone());
-    let supervisor = Supervisor::new("replace", &name, &ctx.clock).limited_by(&ctx.watch);
+    let supervisor = ctx.supervise(Command::Replace, &name);
     Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{name} (cluster): reading current state"));
         let (environment, mut nodes) = connect(&ctx, &name).await?;
@@ -68,10 +69,7 @@ async fn connect<'a>(
         project: None,
         endpoints: ctx.management_cluster_id().await?,
         maas: ctx.maas.clone().into(),
-        clock: ctx.clock.clone(),
-        policy: ctx.policy.clone(),
-        watch: ctx.watch.clone(),
-        limits: ctx.limits.clone(),
+        run: ctx.run.clone(),
     };
     Ok((
         environment,

@@ -9,8 +9,8 @@ use super::context::Context;
 use super::describe::export_document_and_warnings;
 use super::preview::assess_apply;
 use super::reconciler::apply_document;
-use crate::reconcile::Supervisor;
-use crate::{AppliedCluster, ApplyOptions, ClusterPreview, Operation, select_pool_to_scale};
+use crate::command::Command;
+use crate::{AppliedCluster, ClusterPreview, Operation, select_pool_to_scale};
 
 async fn resized_document(
     ctx: &Context,
@@ -56,9 +56,9 @@ pub(super) fn start_scale(
     ctx.limits.versions.enable();
     let cluster = cluster.to_owned();
     let pool = pool.map(str::to_owned);
-    let supervisor = Supervisor::new("scale", &cluster, &ctx.clock).limited_by(&ctx.watch);
+    let supervisor = ctx.supervise(Command::Scale, &cluster);
     Operation::start(supervisor, move |report| async move {
         let document = resized_document(&ctx, &cluster, pool.as_deref(), size).await?;
-        apply_document(&ctx, (&document).into(), &ApplyOptions::new(), &report).await
+        apply_document(&ctx, (&document).into(), &report).await
     })
 }

@@ -20,7 +20,7 @@ impl ClusterApiDriver {
         let context = &self.context;
         let maas = &context.maas;
         let manager = Arc::new(context.clone());
-        ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
+        ServiceTargets::for_cluster(cluster, manager, maas, context)
     }
 
     cluster_node_methods!();

@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 use std::path::Path;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use lifecycle_core::spec;
 use lifecycle_core::spec::tree::Positions;
@@ -14,7 +14,7 @@ use super::referenced_files::read_file;
 use crate::Problem;
 
 /// The positions of a document that was built in code.
-pub(crate) static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positions::default);
+static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positions::default);
 
 /// A cluster document. If it was read from a file, errors refer to the file's lines, even after you edit the fields.
 ///
@@ -114,6 +114,24 @@ impl<'a> From<(&'a spec::ClusterDocument, &'a Positions)> for DocumentRef<'a> {
         }
     }
 }
+
+macro_rules! other_references {
+    ($($kind:ty),*) => {$(
+        impl<'a> From<&'a mut $kind> for DocumentRef<'a> {
+            fn from(document: &'a mut $kind) -> Self {
+                (&*document).into()
+            }
+        }
+
+        impl<'a> From<&'a Arc<$kind>> for DocumentRef<'a> {
+            fn from(document: &'a Arc<$kind>) -> Self {
+                (&**document).into()
+            }
+        }
+    )*};
+}
+
+other_references!(ClusterDocument, spec::ClusterDocument);
 
 impl<'a> DocumentRef<'a> {
     pub(crate) fn name(&self) -> &'a str {

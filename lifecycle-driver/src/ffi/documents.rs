@@ -204,7 +204,7 @@ pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
 }
 
 /// Deserializes `{name: arguments}` into the enum variant called `name`.
-pub(super) fn parse_request<T: DeserializeOwned>(name: &str, arguments: Value) -> Result<T, Error> {
+fn parse_request<T: DeserializeOwned>(name: &str, arguments: Value) -> Result<T, Error> {
     let request = Value::Object([(name.to_owned(), arguments)].into_iter().collect());
     json_input::from_value(&request)
         .map_err(|error| Error::invalid_input(format!("{name}: {}", error.message)))

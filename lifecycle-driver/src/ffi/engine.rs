@@ -15,7 +15,7 @@ use serde_json::{Map, Value};
 
 use super::documents::{DocumentArg, to_json};
 use super::markdown::format_preview;
-use super::queries::only_reads;
+use super::methods::only_reads;
 use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::{plan_documents, to_world_source};

@@ -1,13 +1,14 @@
 //! Entry points for the Python and Node bindings: queries and operations by name, with JSON arguments and results.
 
 mod argument;
+mod call;
 mod documents;
 mod engine;
 mod markdown;
+pub mod methods;
 mod operations;
 mod queries;
 mod sets;
-mod size;
 mod target;
 
 use futures_util::future::BoxFuture;
@@ -15,6 +16,7 @@ use lifecycle_core::{Eligibility, Finding, Plan};
 use sdk_transport::Error;
 use serde_json::Value;
 
+use self::call::Call;
 use crate::manifests::Manifests;
 use crate::palette::gateway::InstalledGateway;
 use crate::pools::{
@@ -31,104 +33,28 @@ use crate::{
 
 pub use self::documents::{cluster_api, read_document, write_document};
 pub use self::engine::call_engine;
-pub use self::queries::only_reads;
+pub use self::methods::only_reads;
 pub use crate::any::AnyDriver;
 pub use crate::plan::run_cancellable;
-pub use crate::set::RunRequest;
 
 impl AnyDriver {
-    /// Applies the timeout and limits of one operation.
+    /// Starts an operation of [`methods`]. `call` is `{"target": …, "arguments": {…}, "hooks": […]}`.
     ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if `plan` is not a saved plan, or is the preview of
-    /// an infeasible change.
-    pub fn limited(self, limits: &RunRequest) -> Result<Self, Error> {
-        limits.bind_single(self)
-    }
-
-    /// Starts the operation called `name` with JSON arguments.
-    ///
-    /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
-    /// document, options). Palette also has `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`
-    /// and `resize_gateway` (name, size). Both cluster drivers have
-    /// `replace` (name, options) and `scale` (name, pool, size).
-    /// Machine pools also have `reconcile` (document or path).
-    ///
-    /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
-    ///
-    /// Operations on machine pools, `service` and `repair` send the caller a request for each hook named in `hooks`.
-    /// For that reason, `preview_repair` is available as an operation too.
+    /// The operation sends the caller a request for each call of a hook that `hooks` names.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name, invalid arguments or an invalid
     /// document.
-    pub fn start(
-        &self,
-        name: &str,
-        given: Value,
-        hooks: &[String],
-    ) -> Result<HookedOperation, Error> {
-        if sets::is_set(&given) {
-            sets::start_operation(self, name, given, hooks)
-        } else {
-            operations::start_operation(self, name, given, hooks)
-        }
+    pub fn start(&self, name: &str, call: &Value) -> Result<HookedOperation, Error> {
+        operations::start_operation(Call::parse(self, name, call)?)
     }
 
-    /// Runs the query called `name` with JSON arguments, and returns its result as JSON.
-    ///
-    /// | Driver | Queries | Arguments |
-    /// |---|---|---|
-    /// | any | `check`, `preview` | document |
-    /// | any | `check`, `preview`, `preview_delete` | `{"documents": […]}` |
-    /// | any | `status`, `describe` | name |
-    /// | any | `preview_delete` | name or document |
-    /// | any | `preview_service`, `preview_repair` | name or document, options |
-    /// | Palette, Cluster API | `kubeconfig` | name |
-    /// | Palette, Cluster API | `preview_replace` | name, options |
-    /// | Palette | `vendor_installers` | document |
-    /// | Palette | `observe` | name or document |
-    /// | Palette, Cluster API | `preview_scale` | name, pool or `null`, size |
-    /// | Palette | `preview_resize_gateway` | name, size |
-    /// | Palette | `gateway_status`, `describe_gateway` | name |
-    /// | Palette | `read_back` | list of resources |
-    /// | Palette | `preview_delete_gateway`, `preview_upgrade_gateway`, `describe_with_patches`, `describe_profile` | name |
-    /// | Palette | `gateway_question` | answers so far |
-    /// | any | `machine_holders` | none |
-    /// | machine pools | `list` | none |
-    /// | machine pools | `adopt`, `preview_adopt` | document, options |
-    /// | machine pools | `disown`, `preview_disown` | name, machines |
-    /// | machine pools | `get`, `pause`, `resume` | name |
-    /// | machine pools | `scale` | name, pool or `null`, size |
-    /// | machine pools | `remove`, `readmit` | name, machine |
-    /// | any | `begin_maintenance`, `end_maintenance` | set of machines |
-    /// | machine pools | `status_of_document` | document |
-    /// | machine pools | `check_manifests` | cluster document |
-    ///
-    /// To pass the options of a run, such as `prune` or `allow`, wrap the arguments: `{"run_options": {…}, "arguments": …}`.
+    /// Runs any other method of [`methods`], and returns its result as JSON.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
-    /// errors of the method with that name.
-    pub fn ask<'a>(
-        &'a self,
-        name: &'a str,
-        mut given: Value,
-    ) -> BoxFuture<'a, Result<String, Error>> {
-        if let Some(options) = given.get_mut("run_options").map(Value::take) {
-            return Box::pin(async move {
-                let request: RunRequest = json_input::from_value(&options)
-                    .map_err(|error| Error::invalid_input(error.message))?;
-                let driver = self.clone().limited(&request)?;
-                driver.ask(name, given["arguments"].take()).await
-            });
-        }
-
-        if sets::is_set(&given) {
-            Box::pin(sets::run_query(self, name, given))
-        } else {
-            Box::pin(queries::run_query(self, name, given))
-        }
+    /// Those of [`Self::start`], and those of the method.
+    pub fn ask<'a>(&'a self, name: &'a str, call: Value) -> BoxFuture<'a, Result<String, Error>> {
+        Box::pin(async move { queries::run_query(Call::parse(self, name, &call)?).await })
     }
 }
 
@@ -138,11 +64,9 @@ impl AnyDriver {
 /// Those of [`AnyDriver::ask`].
 pub async fn read_kubeconfig(
     driver: &AnyDriver,
-    cluster: Value,
+    call: Value,
 ) -> Result<palette_client::Kubeconfig, Error> {
-    let target =
-        json_input::from_value(&cluster).map_err(|error| Error::invalid_input(error.message))?;
-    queries::read_kubeconfig(driver, &target).await
+    queries::read_kubeconfig(&Call::parse(driver, "kubeconfig", &call)?).await
 }
 
 /// Defines the types that the bindings print with their Rust `Display` text.

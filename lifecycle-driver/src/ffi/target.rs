@@ -2,6 +2,7 @@
 
 use sdk_transport::Error;
 use serde::Deserialize;
+use serde_json::Value;
 
 use super::argument::Argument;
 use super::documents::{DocumentArg, default_kind};
@@ -84,8 +85,11 @@ impl Target {
         })
     }
 
-    fn has_field(&self, name: &str) -> bool {
-        matches!(self, Self::Object(object) if !object.fields[name].is_null())
+    /// An empty list counts as absent.
+    pub(super) fn has_field(&self, name: &str) -> bool {
+        let is_absent =
+            |value: &Value| value.is_null() || value.as_array().is_some_and(Vec::is_empty);
+        matches!(self, Self::Object(object) if !is_absent(&object.fields[name]))
     }
 
     /// Returns the document of machine pools, which has their ready checks and their kubeconfig.

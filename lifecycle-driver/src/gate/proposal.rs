@@ -15,7 +15,7 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::safety_limits::OperationLimits;
 use crate::problem::problems_from_error;
 use crate::status::{Status, count};
-use crate::{ApplyOptions, Endpoints, Problem, Purpose};
+use crate::{Endpoints, Problem, Purpose};
 
 /// How an operation relates to earlier work, which decides how it is compared with a saved plan.
 #[derive(Default)]
@@ -197,24 +197,10 @@ impl Consent {
     };
 
     /// For a back end that never holds a change for approval, so that `wait_for_approval` has no effect.
-    pub(crate) fn without_waiting(options: &ApplyOptions) -> Self {
+    pub(crate) const fn without_waiting(self) -> Self {
         Self {
             unapproved: ApprovalPolicy::Fail,
-            ..Self::from(options)
-        }
-    }
-}
-
-impl From<&ApplyOptions> for Consent {
-    fn from(options: &ApplyOptions) -> Self {
-        Self {
-            ignores_blockers: options.ignore_blockers,
-            approves_repave: options.approve_repave,
-            unapproved: if options.wait_for_approval {
-                ApprovalPolicy::WaitForPalette
-            } else {
-                ApprovalPolicy::Fail
-            },
+            ..self
         }
     }
 }

@@ -1,17 +1,21 @@
 //! The documents that [`Driver::check`], [`Driver::preview`] and [`Driver::apply`] accept.
 
+use std::sync::Arc;
+
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec;
+use lifecycle_core::spec::tree::Positions;
 use sdk_transport::Error;
 
 use super::Driver;
 use super::commands::preview::{assess_apply, preflight_document};
-use super::gateway::DEFAULT_MANIFEST;
-use super::gateway::install::InstalledGateway;
+use super::commands::update::start_apply;
+use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::preflight_gateway;
 use super::gateway::preview::assess_gateway;
-use crate::document::{GatewayDocument, UNKNOWN_POSITIONS};
-use crate::{AppliedCluster, ApplyOptions, ClusterPreview, DocumentRef, Operation, Preflight};
+use crate::document::{AsDocument, GatewayDocument};
+use crate::gate::Assessment;
+use crate::{AppliedCluster, ClusterPreview, DocumentRef, Operation, Preflight};
 
 /// A reference to a cluster document or a gateway document, whether it was read from a file or built in code.
 ///
@@ -27,7 +31,7 @@ pub trait ClusterOrGateway<'a> {
     fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>>;
 
     #[doc(hidden)]
-    fn apply_with(self, driver: &Driver, options: &ApplyOptions) -> Operation<Self::Applied>;
+    fn apply_with(self, driver: &Driver) -> Operation<Self::Applied>;
 }
 
 impl<'a, T: Into<DocumentRef<'a>>> ClusterOrGateway<'a> for T {
@@ -41,8 +45,8 @@ impl<'a, T: Into<DocumentRef<'a>>> ClusterOrGateway<'a> for T {
         preview_cluster(driver.clone(), self.into())
     }
 
-    fn apply_with(self, driver: &Driver, options: &ApplyOptions) -> Operation<AppliedCluster> {
-        apply_cluster(driver, self.into(), options)
+    fn apply_with(self, driver: &Driver) -> Operation<AppliedCluster> {
+        driver.apply_cluster(self.into())
     }
 }
 
@@ -55,53 +59,78 @@ fn preview_cluster(
     driver: Driver,
     cluster: DocumentRef<'_>,
 ) -> BoxFuture<'_, Result<ClusterPreview, Error>> {
-    Box::pin(async move { Ok(assess_apply(&driver.context, cluster).await?.preview) })
+    Box::pin(async move { Ok(driver.assess_cluster(cluster).await?.preview) })
 }
 
-fn apply_cluster(
-    driver: &Driver,
-    cluster: DocumentRef<'_>,
-    options: &ApplyOptions,
-) -> Operation<AppliedCluster> {
-    driver.run_alone(driver.start_cluster_apply(cluster, options), cluster.name())
-}
-
-macro_rules! gateway_document {
-    ($kind:ty, $gateway:pat => $positions:expr) => {
-        impl<'a> ClusterOrGateway<'a> for &'a $kind {
+macro_rules! gateway_references {
+    ($($reference:ty),*) => {$(
+        impl<'a> ClusterOrGateway<'a> for $reference {
             type Applied = InstalledGateway;
 
             fn check_with(self, driver: &Driver) -> BoxFuture<'a, Preflight> {
-                let (context, $gateway) = (driver.context.clone(), self);
-                Box::pin(async move { preflight_gateway(&context, self, $positions).await })
+                let (driver, file) = (driver.clone(), to_gateway(&self));
+                Box::pin(async move { driver.check_gateway(&file, &file.positions).await })
             }
 
             fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-                let (context, $gateway) = (driver.context.clone(), self);
-                Box::pin(
-                    async move { Ok(assess_gateway(&context, self, $positions).await?.preview) },
-                )
+                let (driver, file) = (driver.clone(), to_gateway(&self));
+                Box::pin(async move { Ok(driver.assess_gateway(&file, &file.positions).await?.preview) })
             }
 
-            fn apply_with(
-                self,
-                driver: &Driver,
-                options: &ApplyOptions,
-            ) -> Operation<InstalledGateway> {
-                let (manifest, $gateway) = (driver.gateway_manifest_path(), self);
-                let operation = driver.start_gateway_apply(self, $positions, manifest, options);
-                driver.run_alone(operation, &self.name)
+            fn apply_with(self, driver: &Driver) -> Operation<InstalledGateway> {
+                let file = to_gateway(&self);
+                driver.apply_gateway(&file, &file.positions)
             }
         }
-    };
+    )*};
 }
 
-gateway_document!(GatewayDocument, file => &file.positions);
-gateway_document!(spec::GatewayDocument, _ => &UNKNOWN_POSITIONS);
+gateway_references!(
+    &'a GatewayDocument,
+    &'a mut GatewayDocument,
+    &'a Arc<GatewayDocument>,
+    &'a spec::GatewayDocument,
+    &'a mut spec::GatewayDocument,
+    &'a Arc<spec::GatewayDocument>
+);
+
+fn to_gateway(document: &dyn AsDocument<GatewayDocument>) -> GatewayDocument {
+    document.as_document().into_owned()
+}
 
 impl Driver {
-    pub(crate) fn gateway_manifest_path(&self) -> std::path::PathBuf {
-        let chosen = self.context.gateway_manifest.clone();
-        chosen.unwrap_or_else(|| DEFAULT_MANIFEST.into())
+    pub(crate) fn assess_cluster<'a>(
+        &'a self,
+        cluster: DocumentRef<'a>,
+    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+        assess_apply(&self.context, cluster)
+    }
+
+    pub(crate) fn apply_cluster(&self, cluster: DocumentRef<'_>) -> Operation<AppliedCluster> {
+        start_apply(&self.context, cluster)
+    }
+
+    pub(crate) fn check_gateway<'a>(
+        &'a self,
+        gateway: &'a spec::GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(preflight_gateway(&self.context, gateway, positions))
+    }
+
+    pub(crate) fn assess_gateway<'a>(
+        &'a self,
+        gateway: &'a spec::GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+        Box::pin(assess_gateway(&self.context, gateway, positions))
+    }
+
+    pub(crate) fn apply_gateway(
+        &self,
+        gateway: &spec::GatewayDocument,
+        positions: &Positions,
+    ) -> Operation<InstalledGateway> {
+        start_gateway_install(&self.context, gateway, positions)
     }
 }

@@ -1,25 +1,22 @@
 //! The read-only context of the Palette back end, and the project that it is scoped to.
 
-use lifecycle_core::{
-    ClusterSpec, Millis, Policy, World, assume_machines, assume_machines_of_nodes,
-};
+use lifecycle_core::{ClusterSpec, Policy, World, assume_machines, assume_machines_of_nodes};
 use palette_client::MaasCredentials;
-use sdk_transport::{Clock, Error, ErrorKind, Secret};
+use sdk_transport::{Error, ErrorKind, Secret};
 
 use super::store::gateway_cluster::GatewayValues;
 use super::store::stored_forms::FoundForms;
+use crate::Problem;
 use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::cache::MachineListCache;
-use crate::inventory::forecast::Forecast;
 use crate::maas_access::MaasAccess;
 use crate::plan::digest::{CachedKey, DigestKey};
 use crate::plan::endpoints::{Endpoints, normalize_url};
 use crate::plan::preview::format_palette_project_scope;
-use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::region::LocalClusters;
+use crate::run_context::{RunContext, extends_run_context};
 use crate::status::planning_input::EngineInput;
-use crate::{Problem, WatchOptions};
 
 pub(crate) const SELECT_PROJECT_HINT: &str =
     "select a project with PALETTE_PROJECT or the Palette client's `project` setting";
@@ -69,19 +66,12 @@ pub(crate) struct PlannedProfile {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
+    pub(crate) run: RunContext,
     pub(crate) maas: MaasAccess,
     pub(crate) palette: palette_client::Client,
     pub(crate) project: Project,
-    pub(crate) clock: Clock,
     /// The MAAS URL, if it is known, and the API key for new cloud accounts.
     pub(crate) account: Option<(Option<String>, Secret)>,
-    /// The kubeconfig of the temporary cluster that registers a new gateway.
-    pub(crate) bootstrap_kubeconfig: Option<std::path::PathBuf>,
-    /// Where [`Driver::apply`](crate::Driver::apply) writes a new gateway's manifest, if not at the default path.
-    pub(crate) gateway_manifest: Option<std::path::PathBuf>,
-    pub(crate) policy: Policy,
-    pub(crate) watch: WatchOptions,
-    pub(crate) limits: OperationLimits,
     pub(crate) machine_cache: MachineListCache,
     /// The lists that the documents of a run share. They only serve to find that a cluster needs no change.
     pub(crate) run_machine_cache: Option<MachineListCache>,
@@ -90,11 +80,6 @@ pub(crate) struct Context {
     pub(crate) planned_profiles: Vec<PlannedProfile>,
     /// The profiles of the same set as their documents define them, with the passwords that Palette masks.
     pub(crate) written_profiles: Vec<palette_client::ClusterProfile>,
-    pub(crate) forecast: Forecast,
-    /// Whether the findings of Palette's validation routes are only warnings.
-    pub(crate) ignores_validation: bool,
-    /// Whether `describe` exports credentials.
-    pub(crate) shows_secrets: bool,
     pub(crate) stored_forms: FoundForms,
     pub(crate) digest_key: CachedKey,
     /// The UID of the listed cluster that the caller has passed in place of a name.
@@ -103,30 +88,23 @@ pub(crate) struct Context {
     pub(crate) gateway_values: GatewayValues,
 }
 
+extends_run_context!(Context);
+
 impl Context {
     pub(crate) fn new(maas: Option<maas_client::Client>, palette: palette_client::Client) -> Self {
+        let clock = maas.as_ref().map(maas_client::Client::clock);
+        let clock = clock.unwrap_or_else(|| palette.clock()).clone();
         Self {
-            clock: maas
-                .as_ref()
-                .map_or(palette.clock(), maas_client::Client::clock)
-                .clone(),
+            run: RunContext::new(clock, Policy::default()),
             maas: MaasAccess::new(maas),
             palette: palette.sending_whole_objects(),
             project: Project::default(),
             account: None,
-            bootstrap_kubeconfig: None,
-            gateway_manifest: None,
-            policy: Policy::default(),
-            watch: WatchOptions::default(),
-            limits: OperationLimits::default(),
             machine_cache: MachineListCache::default(),
             run_machine_cache: None,
             local_clusters: LocalClusters::default(),
             planned_profiles: Vec::new(),
             written_profiles: Vec::new(),
-            forecast: Forecast::default(),
-            ignores_validation: false,
-            shows_secrets: false,
             listed_uid: None,
             gateway_values: GatewayValues::default(),
             digest_key: CachedKey::default(),
@@ -147,11 +125,6 @@ impl Context {
         context
     }
 
-    pub(crate) fn ignoring_validation(mut self, ignore: bool) -> Self {
-        self.ignores_validation |= ignore;
-        self
-    }
-
     /// Gives an error a way past it: a warning if the user ignores blockers, and otherwise a hint that names that option.
     pub(crate) fn overridable(&self, problem: Problem) -> Problem {
         if self.ignores_validation || !problem.is_error() {
@@ -170,10 +143,6 @@ impl Context {
             palette: self.palette.with_read_cache(responses),
             ..self.clone()
         }
-    }
-
-    pub(crate) fn now_ms(&self) -> Millis {
-        self.clock.now().as_millisecond()
     }
 
     /// Asks the gate, and reports what it could not check.

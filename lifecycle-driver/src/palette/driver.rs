@@ -1,6 +1,6 @@
 //! The public methods of [`Driver`], which delegate to the other modules.
 //!
-//! This is the only module of the back end that imports the other back ends or `set`. The struct
+//! This is the only module of the back end that imports the other back ends or the run options. The struct
 //! is declared in the parent module so that those modules can name it without an import cycle.
 
 use std::path::PathBuf;
@@ -9,7 +9,6 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec;
 use lifecycle_core::spec::GatewayDocument;
-use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, Policy, World};
 use palette_client::{Kubeconfig, ProfilesOptions};
 use sdk_transport::{Error, Secret};
@@ -20,12 +19,9 @@ use super::commands::delete::{
 use super::commands::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
-use super::commands::preview::assess_apply;
 use super::context::Context;
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
-use super::gateway::install::{InstalledGateway, start_gateway_install};
-use super::gateway::preflight::{fetch_gateway_status, preflight_gateway};
-use super::gateway::preview::assess_gateway;
+use super::gateway::preflight::fetch_gateway_status;
 use super::gateway::upgrade::start_gateway_upgrade;
 use super::gateway::upgrade_plan::preview_gateway_upgrade;
 use super::gateway::wizard::{
@@ -40,22 +36,19 @@ use crate::maas_access::is_maas_configured;
 use super::commands::follow::{start_cluster_event_stream, start_gateway_event_stream};
 use super::commands::replace::{preview_replace, start_replace};
 use super::commands::scale::{Resize, start_gateway_resize, start_scale};
-use super::commands::update::{build_profile_update_request, start_apply};
+use super::commands::update::build_profile_update_request;
 use super::observe::profile_export::Overrides;
 use super::observe::project::fetch_cluster_project_label;
 use crate::driver_methods::{cluster_node_methods, run_setters};
-use crate::gate::Assessment;
 use crate::plan::steps;
 use crate::pools::{
     PoolDriver, RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview,
     ServiceTargets, ServicedPools,
 };
 use crate::preflight::Preflight;
-use crate::set::{Applied, run_alone};
 use crate::{
-    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterDocument, ClusterPreview, Created,
-    DeletedCluster, DeletionPreview, DocumentRef, ManagementCluster, ObservedNode, Operation,
-    SavedPlan, Status, WatchOptions,
+    AppliedCluster, ApplyOptions, ClusterApiDriver, ClusterPreview, Created, DeletedCluster,
+    DeletionPreview, ManagementCluster, ObservedNode, Operation, Status,
 };
 
 impl Driver {
@@ -190,31 +183,6 @@ impl Driver {
         self
     }
 
-    /// Sets the poll interval and timeout of operations.
-    #[must_use]
-    pub fn watch(mut self, options: WatchOptions) -> Self {
-        self.context.watch = options;
-        self
-    }
-
-    /// Limits operations to a saved plan, which a preview returns in its `agreement` field.
-    ///
-    /// An operation that would exceed the plan finishes the work in progress and then fails with `PLAN_CHANGED`.
-    #[must_use]
-    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
-        self
-    }
-
-    /// Sets the maximum count or percentage of in-use machines that an operation may release or redeploy.
-    ///
-    /// An operation that would exceed the limit does not start. This overrides `max_lost` in the document.
-    #[must_use]
-    pub fn max_lost(mut self, limit: lifecycle_core::Pct) -> Self {
-        self.context.limits.max_lost = Some(limit);
-        self
-    }
-
     /// Checks every prerequisite of [`Driver::apply`] and reports all findings together. Changes nothing.
     ///
     /// For a new cluster, it checks what the creation needs. For an existing cluster, it checks whether the update is
@@ -284,7 +252,7 @@ impl Driver {
         document: D,
         options: &ApplyOptions,
     ) -> Operation<D::Applied> {
-        document.apply_with(self, options)
+        document.apply_with(&self.with_options(options))
     }
 
     /// Returns the plan for [`Driver::scale`], without changing anything.
@@ -521,7 +489,7 @@ impl Driver {
         let Some(maas) = context.maas.client() else {
             return ServiceTargets::without_maas(cluster, &context.maas, &context.clock);
         };
-        ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
+        ServiceTargets::for_cluster(cluster, manager, maas, context)
     }
 
     cluster_node_methods!();
@@ -609,13 +577,14 @@ impl Driver {
     /// Installs the updates that Palette offers for a gateway, and waits until its nodes are replaced. Repeat the call to
     /// resume an interrupted upgrade.
     ///
-    /// The call is your approval to replace the nodes, so `options` only decide whether it starts despite blockers.
+    /// The call is your approval to replace the nodes.
     ///
     /// # Errors
     /// Fails before any change if one of the gateway's machines is locked or in maintenance, if no spare machine is free,
     /// or if the upgrade exceeds [`max_lost`](Self::max_lost) or the [`plan`](Self::plan).
     pub fn upgrade_gateway(&self, name: &str, options: &ApplyOptions) -> Operation<AppliedCluster> {
-        start_gateway_upgrade(&self.context, name, options.into())
+        let context = &self.with_options(options).context;
+        start_gateway_upgrade(context, name, context.consent)
     }
 
     /// Returns the current state, nodes and machines of a gateway. A gateway that is still registering has no nodes.
@@ -688,29 +657,6 @@ impl Driver {
         start_gateway_deletion(&self.context, name)
     }
 
-    pub(crate) fn assess<'a>(
-        &'a self,
-        cluster: &'a ClusterDocument,
-    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
-        assess_apply(&self.context, cluster.into())
-    }
-
-    pub(crate) fn check_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_gateway(&self.context, gateway, positions))
-    }
-
-    pub(crate) fn assess_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
-        Box::pin(assess_gateway(&self.context, gateway, positions))
-    }
-
     pub(crate) fn preview_delete_or_abort<'a>(
         &'a self,
         name: &'a str,
@@ -731,33 +677,5 @@ impl Driver {
     pub fn has_nodes_in_region<'a>(&'a self, uid: &'a str) -> BoxFuture<'a, Result<bool, Error>> {
         let nodes = list_local_nodes(&self.context, &self.context.palette, uid);
         Box::pin(async { Ok(!nodes.await?.is_empty()) })
-    }
-
-    /// Returns the operation that the runner runs for a gateway's document.
-    pub(crate) fn start_gateway_apply(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: PathBuf,
-        options: &ApplyOptions,
-    ) -> Operation<InstalledGateway> {
-        start_gateway_install(&self.context, gateway, positions, manifest, options.into())
-    }
-
-    /// Returns the operation that the runner runs for a cluster's document.
-    pub(crate) fn start_cluster_apply(
-        &self,
-        cluster: DocumentRef<'_>,
-        options: &ApplyOptions,
-    ) -> Operation<AppliedCluster> {
-        start_apply(&self.context, cluster, options.into())
-    }
-
-    pub(super) fn run_alone<T: Applied>(
-        &self,
-        operation: Operation<T>,
-        name: &str,
-    ) -> Operation<T> {
-        run_alone(operation, name, &self.context.clock, &self.context.watch)
     }
 }

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use call_definitions::{Setters, data};
+use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, arg, cluster_pool_key, duration_text};
 use sdk_transport::write_escaped;
-use serde::{Deserialize, Serialize};
 
 use super::format_count;
 use super::line::LineKind;
@@ -365,22 +364,6 @@ pub(crate) fn workload_downtime_s(
 
 /// The error code of [`Driver::apply`](crate::Driver::apply) for a change that replaces nodes without approval.
 pub const APPROVAL_NEEDED: &str = "APPROVAL_NEEDED";
-
-/// Options for applying a cluster document.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
-#[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
-pub struct ApplyOptions {
-    /// Approve replacing nodes, and removing a pool that has nodes. Without approval, such an operation fails with
-    /// `APPROVAL_NEEDED` before it changes anything.
-    pub approve_repave: bool,
-    /// Wait for approval in Palette. Only a profile change is certain to wait for it, so other changes that replace
-    /// nodes still need `approve_repave`.
-    pub wait_for_approval: bool,
-    /// Start although the plan has a blocker, such as too few machines or a finding of Palette's validation. Palette
-    /// then waits until the blocker is resolved. No safety guard is skipped.
-    pub ignore_blockers: bool,
-}
 
 /// The result of applying a cluster document.
 #[data]

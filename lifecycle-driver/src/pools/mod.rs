@@ -37,10 +37,9 @@ pub use self::store::machine_queries::{addresses_of, agent_name_of, owner_of};
 pub use self::store::snapshot_text::snapshot_text;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{MachineSet, Pct, spec};
+use lifecycle_core::{MachineSet, spec};
 use maas_client::{Client, Machine};
 use sdk_transport::Error;
 use tokio::sync::mpsc::UnboundedReceiver;
@@ -69,11 +68,12 @@ use self::context::protection_settings::Settings;
 use self::context::purpose::Purpose;
 use self::execute::repair::state::Repairs;
 use crate::cluster_worker_access::ClusterManager;
+use crate::command::Command;
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::run_setters;
 use crate::gate::Assessment;
 use crate::reconcile::Supervisor;
-use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
+use crate::{AsDocument, ObservedNode, Operation, Preflight, Problem, Status};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
@@ -132,30 +132,6 @@ impl PoolDriver {
 
     run_setters!();
 
-    /// Sets [`interval`](Self::interval) and [`timeout`](Self::timeout) together. To watch pools, use
-    /// [`reconcile`](Self::reconcile).
-    #[must_use]
-    pub fn watch(mut self, options: WatchOptions) -> Self {
-        self.context.watch = options;
-        self
-    }
-
-    /// Restricts operations to a saved plan, which is the `agreement` of a preview. An operation that needs more
-    /// finishes the work in progress and then fails with `PLAN_CHANGED`.
-    #[must_use]
-    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.context.limits.agreement = Some(Arc::new(agreement.decode()));
-        self
-    }
-
-    /// Sets the maximum number or percentage of in-use machines that an operation may release or redeploy. Overrides
-    /// `max_lost` in the document.
-    #[must_use]
-    pub fn max_lost(mut self, limit: Pct) -> Self {
-        self.context.limits.max_lost = Some(limit);
-        self
-    }
-
     /// Makes plans and operations ignore the document's `maintenance_windows`.
     #[must_use]
     pub fn ignore_windows(mut self, ignore: bool) -> Self {
@@ -197,8 +173,11 @@ impl PoolDriver {
     /// Checks whether [`apply`](Self::apply) could apply a document, and reports all problems. Changes nothing.
     ///
     /// It never fails: errors are reported as failed checks.
-    pub fn check<'a>(&'a self, file: &'a PoolsDocument) -> BoxFuture<'a, Preflight> {
-        Box::pin(check_document(&self.context, file))
+    pub fn check<'a>(
+        &'a self,
+        file: &'a dyn AsDocument<PoolsDocument>,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(async { check_document(&self.context, &file.as_document()).await })
     }
 
     /// Returns the plan that [`apply`](Self::apply) would run. Changes nothing.
@@ -207,17 +186,20 @@ impl PoolDriver {
     /// Errors of the MAAS client. Problems that prevent the plan are listed in [`PoolsPreview::blockers`].
     pub fn preview<'a>(
         &'a self,
-        file: &'a PoolsDocument,
+        file: &'a dyn AsDocument<PoolsDocument>,
     ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-        preview_apply(&self.context, file)
+        Box::pin(async { preview_apply(&self.context, &file.as_document()).await })
     }
 
-    /// Returns the operation that the runner runs for [`apply`](Self::apply).
-    pub(crate) fn start_apply(&self, file: &PoolsDocument) -> Operation<AppliedPools> {
+    /// Allocates and deploys the machines that a document describes, replaces outdated machines and releases surplus
+    /// machines. Call it again at any time to resume an interrupted run.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
+    pub fn apply(&self, file: &dyn AsDocument<PoolsDocument>) -> Operation<AppliedPools> {
         let ctx = self.context.clone();
-        let file = file.clone();
-        let supervisor =
-            Supervisor::new("apply", &file.document.name, &ctx.clock).limited_by(&ctx.watch);
+        let file = file.as_document().into_owned();
+        let supervisor = ctx.supervise(Command::ApplyPools, &file.document.name);
         Operation::start(supervisor, |report| async move {
             run_apply(&ctx, &file, &Purpose::Apply, &report).await
         })
@@ -232,7 +214,8 @@ impl PoolDriver {
     pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let ctx = self.context.clone();
         let source = source.into();
-        let supervisor = Supervisor::new("reconcile", &source.label(), &ctx.clock)
+        let supervisor = ctx
+            .supervise(Command::Reconcile, &source.label())
             .with_timeout(ctx.limits.call_timeout);
         Operation::start(supervisor, |report| async move {
             run_continuously(&ctx, &source, Purpose::Watch, Repairs::default(), &report).await
@@ -260,7 +243,7 @@ impl PoolDriver {
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
         let name = name.to_owned();
-        let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
+        let supervisor = ctx.supervise(Command::DeletePools, &name);
         Operation::start_keeping_warnings(supervisor, |report| async move {
             release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
@@ -270,11 +253,10 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
-    pub fn destroy(&self, file: &PoolsDocument) -> Operation<ReleasedPools> {
+    pub fn destroy(&self, file: &dyn AsDocument<PoolsDocument>) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
-        let file = file.clone();
-        let supervisor =
-            Supervisor::new("delete", &file.document.name, &ctx.clock).limited_by(&ctx.watch);
+        let file = file.as_document().into_owned();
+        let supervisor = ctx.supervise(Command::DeletePools, &file.document.name);
         Operation::start_keeping_warnings(supervisor, |report| async move {
             release_pool_machines(&ctx, &file, &report).await
         })
@@ -363,15 +345,14 @@ impl PoolDriver {
     /// MAAS client. Problems with the machines are listed in [`AdoptionPreview::blockers`].
     pub fn preview_adopt<'a>(
         &'a self,
-        file: &'a PoolsDocument,
+        file: &'a dyn AsDocument<PoolsDocument>,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptionPreview, Error>> {
         Box::pin(async {
-            Ok(
-                plan_adoption(&self.context.with_required_search(), file, options)
-                    .await?
-                    .preview,
-            )
+            let ctx = &self.context.with_required_search();
+            Ok(plan_adoption(ctx, &file.as_document(), options)
+                .await?
+                .preview)
         })
     }
 
@@ -383,10 +364,10 @@ impl PoolDriver {
     /// The errors and blockers of [`preview_adopt`](Self::preview_adopt), before anything is written.
     pub fn adopt<'a>(
         &'a self,
-        file: &'a PoolsDocument,
+        file: &'a dyn AsDocument<PoolsDocument>,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptedMachines, Error>> {
-        Box::pin(adopt_machines(&self.context, file, options))
+        Box::pin(async { adopt_machines(&self.context, &file.as_document(), options).await })
     }
 
     /// Returns the plan for [`disown`](Self::disown). Changes nothing.
@@ -518,7 +499,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_service`].
     pub fn preview_service<'a>(
         &'a self,
-        file: &'a PoolsDocument,
+        file: &'a dyn AsDocument<PoolsDocument>,
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_service(options).await })
@@ -530,7 +511,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::service`].
     pub fn service(
         &self,
-        file: &PoolsDocument,
+        file: &dyn AsDocument<PoolsDocument>,
         options: &ServiceOptions,
     ) -> Operation<ServicedPools> {
         self.service_targets(file).service(options)
@@ -541,8 +522,11 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
-    pub async fn status_with_checks(&self, file: &PoolsDocument) -> Result<Status, Error> {
-        let ctx = &self.context.for_command();
+    pub async fn status_with_checks(
+        &self,
+        file: &dyn AsDocument<PoolsDocument>,
+    ) -> Result<Status, Error> {
+        let (ctx, file) = (&self.context.for_command(), &*file.as_document());
         check_pools_exist(ctx, &file.document.name).await?;
         Box::pin(read_checked_status(ctx, file)).await
     }
@@ -553,7 +537,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_repair`].
     pub fn preview_repair<'a>(
         &'a self,
-        file: &'a PoolsDocument,
+        file: &'a dyn AsDocument<PoolsDocument>,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_repair(options).await })
@@ -565,7 +549,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::repair`].
     pub fn repair(
         &self,
-        file: &PoolsDocument,
+        file: &dyn AsDocument<PoolsDocument>,
         options: &RepairOptions,
     ) -> Operation<RepairedMachines> {
         self.service_targets(file).repair(options)
@@ -583,8 +567,8 @@ impl PoolDriver {
         Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
     }
 
-    pub(crate) fn service_targets(&self, file: &PoolsDocument) -> ServiceTargets {
-        ServiceTargets::for_pools(&self.context, file)
+    pub(crate) fn service_targets(&self, file: &dyn AsDocument<PoolsDocument>) -> ServiceTargets {
+        ServiceTargets::for_pools(&self.context, &file.as_document())
     }
 
     pub(crate) fn forward_hooks(

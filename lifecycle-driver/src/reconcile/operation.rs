@@ -34,6 +34,8 @@ pub(crate) trait HasWarnings {
 /// [`Operation::finish`]. If you do not need the events, `.await` it. The stream of events also ends if the operation
 /// fails, so give [`Operation::updates`] to code that cannot call `finish`.
 ///
+/// Functions that need a [`Future`], such as `tokio::spawn` and `try_join_all`, take `operation.finish()`.
+///
 /// The operation only makes progress while it is polled, so you can still prevent a step that an event announces.
 /// Dropping it stops it immediately. [`Operation::remainder`] lists the resources that would be left behind.
 ///
@@ -206,11 +208,15 @@ impl<T> Operation<T> {
 impl<T: 'static> Operation<T> {
     /// Lets `recover` turn the operation's error into a result.
     #[doc(hidden)]
-    pub fn or_else(mut self, recover: fn(Error) -> Result<T, Error>) -> Self {
-        let work = self.work.take();
-        self.work =
-            work.map(|work| -> Work<T> { Box::pin(async move { work.await.or_else(recover) }) });
-        self.outcome = self.outcome.take().map(|outcome| outcome.or_else(recover));
+    pub fn or_else(
+        mut self,
+        recover: impl FnOnce(Error) -> Result<T, Error> + Send + 'static,
+    ) -> Self {
+        if let Some(work) = self.work.take() {
+            self.work = Some(Box::pin(async move { work.await.or_else(recover) }));
+        } else {
+            self.outcome = self.outcome.take().map(|outcome| outcome.or_else(recover));
+        }
         self
     }
 

@@ -35,9 +35,10 @@ pub(crate) struct Supervisor {
     /// The name of the driver method that has started the operation.
     pub(super) action: &'static str,
     document: String,
-    pub(super) clock: Clock,
+    pub(crate) clock: Clock,
     timeout: Option<Duration>,
     logs_failure: bool,
+    refusal: Option<Error>,
 }
 
 impl Supervisor {
@@ -49,6 +50,7 @@ impl Supervisor {
             clock: clock.clone(),
             timeout: None,
             logs_failure: true,
+            refusal: None,
         }
     }
 
@@ -60,6 +62,11 @@ impl Supervisor {
         Self { timeout, ..self }
     }
 
+    /// Makes the operation fail before its work begins, unless it is a part of another one.
+    pub(crate) fn refusing(self, refusal: Option<Error>) -> Self {
+        Self { refusal, ..self }
+    }
+
     /// For work that only hands back an error of its caller.
     pub(crate) fn without_failure_log(self) -> Self {
         Self {
@@ -69,6 +76,11 @@ impl Supervisor {
     }
 
     pub(super) async fn run<T>(self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {
+        let is_outermost = CURRENT.try_with(|_| ()).is_err();
+        if let Some(refusal) = self.refusal.clone().filter(|_| is_outermost) {
+            return Err(refusal);
+        }
+
         let span = self.new_span();
         let running = Arc::new(Running {
             action: self.action,

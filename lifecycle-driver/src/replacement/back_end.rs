@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use async_trait::async_trait;
-use lifecycle_core::{ClusterSpec, Millis, Policy};
-use sdk_transport::{Clock, Error};
+use lifecycle_core::{ClusterSpec, Millis};
+use sdk_transport::Error;
 
 use super::ReplaceOptions;
 use super::record::{Record, Records};
 use crate::gate::{Effect, Permit, Protections};
 use crate::maas_access::MaasAccess;
-use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::{Awaited, Reporter};
-use crate::{Endpoints, ObservedNode, Problem, Status, WatchOptions};
+use crate::run_context::{RunContext, extends_run_context};
+use crate::{Endpoints, ObservedNode, Problem, Status};
 
 /// The health of a control-plane node as a member of etcd.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,11 +119,10 @@ pub(crate) struct Environment {
     pub(crate) project: Option<String>,
     pub(crate) endpoints: Endpoints,
     pub(crate) maas: MaasAccess,
-    pub(crate) clock: Clock,
-    pub(crate) policy: Policy,
-    pub(crate) watch: WatchOptions,
-    pub(crate) limits: OperationLimits,
+    pub(crate) run: RunContext,
 }
+
+extends_run_context!(Environment);
 
 impl Environment {
     /// Returns the time in which nine of ten new nodes become ready.

@@ -1,5 +1,7 @@
 //! Checks, previews, applies and deletes a set with one driver, without a prompt between the steps.
 
+use std::num::NonZero;
+
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -8,25 +10,28 @@ use super::documents::DocumentSet;
 use super::event_forwarder::EventForwarder;
 use super::planned_set::plan_members;
 use super::planner::{SetMember, check_members};
-use super::request::RunRequest;
 use super::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };
 use super::run::{ApplyRun, DeletionRun};
+use super::saved_plans::SetPlan;
+use super::schedule::ScheduleOptions;
 use super::verdict::{NOT_STARTED, has_succeeded};
 use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind, Subject};
 use crate::reconcile::Reporter;
-use crate::{DeletedCluster, PoolDriver, ProfileSelector};
+use crate::{DeletedCluster, PoolDriver, ProfileSelector, RunOptions};
 
 /// Returns the driver for a document. Every driver can apply machine pools, because they need only MAAS.
 fn select_driver(
     driver: &AnyDriver,
     document: &AnyDocument,
-    request: &RunRequest,
+    options: &RunOptions,
 ) -> Result<AnyDriver, Error> {
-    let mut selected = match (document.kind(), &request.pool_driver) {
-        (DocumentKind::Pools, Some(pools)) => AnyDriver::Pools(Box::new(pools.clone())),
-        (DocumentKind::Pools, None) => AnyDriver::Pools(Box::new(pool_driver_like(driver)?)),
+    let mut selected = match (document.kind(), &options.pool_driver) {
+        (DocumentKind::Pools, Some(pools)) => {
+            with_settings_of_set(pools.clone().into(), driver, options)
+        }
+        (DocumentKind::Pools, None) => pool_driver_like(driver)?.into(),
         _ => driver.clone(),
     };
     Subject::of_document(document)
@@ -36,7 +41,29 @@ fn select_driver(
     if let AnyDriver::Pools(pools) = &mut selected {
         pools.context = pools.context.for_command();
     }
-    Ok(request.bind(selected))
+    Ok(selected)
+}
+
+/// Gives the caller's own driver for machine pools the settings that concern a whole set.
+fn with_settings_of_set(pools: AnyDriver, driver: &AnyDriver, options: &RunOptions) -> AnyDriver {
+    let mut pools = pools.with_defaults(options);
+    let (own, set) = (pools.limits_mut(), driver.limits());
+    own.max_lost = set.max_lost.or(own.max_lost);
+    own.fails_fast |= set.fails_fast;
+    own.allowed.extend(&set.allowed);
+    pools
+}
+
+fn to_schedule_options(driver: &AnyDriver, options: &RunOptions) -> Result<ScheduleOptions, Error> {
+    let concurrency = NonZero::new(driver.run().concurrency).ok_or_else(|| {
+        Error::invalid_input("`concurrency` must be at least 1")
+            .with_hint("omit it to run one document at a time")
+    })?;
+    let is_planned = options.plan.as_ref().is_some_and(SetPlan::is_fail_fast);
+    Ok(ScheduleOptions {
+        concurrency,
+        fail_fast: driver.limits().fails_fast || is_planned,
+    })
 }
 
 pub(crate) fn pool_driver_like(driver: &AnyDriver) -> Result<PoolDriver, Error> {
@@ -48,19 +75,19 @@ pub(crate) fn pool_driver_like(driver: &AnyDriver) -> Result<PoolDriver, Error> 
             .maas
             .require("manage machine pools", "they exist only in MAAS")?,
     };
-    let mut pools = PoolDriver::new(maas.clone()).watch(driver.watch_options().clone());
-    pools.context.limits.clone_from(driver.limits());
+    let mut pools = PoolDriver::new(maas.clone());
+    pools.context.copy_options_of(driver.run());
     Ok(pools)
 }
 
 fn to_members(
     driver: &AnyDriver,
     documents: &[AnyDocument],
-    request: &RunRequest,
+    options: &RunOptions,
 ) -> Result<Vec<SetMember>, Error> {
     let members = documents.iter().map(|document| {
         Ok(SetMember {
-            driver: select_driver(driver, document, request)?,
+            driver: select_driver(driver, document, options)?,
             document: document.clone(),
         })
     });
@@ -68,11 +95,7 @@ fn to_members(
 }
 
 pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCheck, Error> {
-    let members = to_members(
-        driver,
-        set.documents(),
-        &RunRequest::default().with_settings_of(driver),
-    )?;
+    let members = to_members(driver, set.documents(), &RunOptions::new())?;
     let mut documents = Vec::new();
     for (document, preflight) in set.documents().iter().zip(check_members(&members).await) {
         documents.push(DocumentCheck {
@@ -86,22 +109,23 @@ pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCh
     Ok(SetCheck { ok, documents })
 }
 
-pub(crate) async fn preview(
+pub(super) async fn preview(
     driver: &AnyDriver,
     set: &DocumentSet,
-    request: RunRequest,
+    options: &RunOptions,
 ) -> Result<SetPreview, Error> {
-    let request = &request.with_settings_of(driver);
-    let members = to_members(driver, set.documents(), request)?;
+    let members = to_members(driver, set.documents(), options)?;
     let planned = plan_members(&members).await;
-    let estimate = planned.estimate(request.to_schedule_options()?).await;
+    let estimate = planned
+        .estimate(to_schedule_options(driver, options)?)
+        .await;
 
     let mut documents = Vec::new();
     for (document, preview) in set.documents().iter().zip(planned.into_previews()) {
         documents.push(DocumentPreview::apply(document, preview?));
     }
     Ok(SetPreview {
-        fail_fast: request.fail_fast,
+        fail_fast: driver.limits().fails_fast,
         ..SetPreview::new(documents).with_estimate(estimate)
     })
 }
@@ -109,29 +133,23 @@ pub(crate) async fn preview(
 pub(super) async fn apply(
     driver: &AnyDriver,
     set: &DocumentSet,
-    request: RunRequest,
+    options: &RunOptions,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
-    let request = &request.with_settings_of(driver);
     let mut documents = set.documents().to_vec();
-    let plans = request
-        .set_plan
+    let plans = options
+        .plan
         .as_ref()
         .map(|plan| plan.arrange(&mut documents))
         .transpose()?;
-    let mut members = to_members(driver, &documents, request)?;
+    let mut members = to_members(driver, &documents, options)?;
     for (member, plan) in members.iter_mut().zip(plans.iter().flatten()) {
         member.driver = member.driver.clone().with_limits(Some(&plan.saved), None);
     }
 
     let run = ApplyRun {
         members,
-        options: request.to_apply_options(),
-        manifest: request
-            .manifest
-            .clone()
-            .unwrap_or_else(|| driver.gateway_manifest()),
-        schedule: request.to_schedule_options()?,
+        schedule: to_schedule_options(driver, options)?,
     };
 
     report.report_step("checking all documents before the first change");
@@ -146,14 +164,14 @@ pub(super) async fn apply(
 fn to_targets(
     driver: &AnyDriver,
     set: &DocumentSet,
-    request: &RunRequest,
+    options: &RunOptions,
 ) -> Result<Vec<DeletionTarget>, Error> {
     set.check_may_be_deleted()?;
 
     let targets = set.documents().iter().rev().map(|document| {
-        let mut driver = select_driver(driver, document, request)?.for_document(Some(document))?;
+        let mut driver = select_driver(driver, document, options)?.for_document(Some(document))?;
         driver.limits_mut().max_lost = None;
-        let saved = request.set_plan.iter();
+        let saved = options.plan.iter();
         let driver = driver.allow(saved.flat_map(|plan| plan.allowed_risks(document.name())));
         Ok(DeletionTarget {
             name: document.name().to_owned(),
@@ -171,7 +189,7 @@ pub(super) async fn preview_delete(
     driver: &AnyDriver,
     set: &DocumentSet,
 ) -> Result<SetPreview, Error> {
-    let targets = to_targets(driver, set, &RunRequest::default())?;
+    let targets = to_targets(driver, set, &RunOptions::new())?;
     let mut documents = Vec::new();
     for (document, preview) in set
         .documents()
@@ -189,20 +207,19 @@ pub(super) async fn preview_delete(
 pub(super) async fn delete(
     driver: &AnyDriver,
     set: &DocumentSet,
-    request: RunRequest,
+    options: &RunOptions,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
-    let request = &request.with_settings_of(driver);
     let run = DeletionRun {
-        targets: to_targets(driver, set, request)?,
+        targets: to_targets(driver, set, options)?,
         force: None,
         has_previews: true,
-        schedule: request.to_schedule_options()?,
+        schedule: to_schedule_options(driver, options)?,
     };
 
     report.report_step("checking all documents before the first change");
     let mut forwarder =
-        EventForwarder::new(report, Vec::new()).with_deletion_plan(request.set_plan.as_ref());
+        EventForwarder::new(report, Vec::new()).with_deletion_plan(options.plan.as_ref());
     let results = run.review_and_run(&mut forwarder).await?.into_iter();
     forwarder.finish();
 

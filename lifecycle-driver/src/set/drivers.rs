@@ -5,17 +5,15 @@ use sdk_transport::Error;
 
 use super::calls;
 use super::documents::DocumentSet;
-use super::options::SetOptions;
-use super::request::RunRequest;
 use super::results::{SetCheck, SetOutcome, SetPreview};
 use crate::any::AnyDriver;
+use crate::command::Command;
 use crate::plan::text::format_names;
 use crate::reconcile::Supervisor;
-use crate::{ClusterApiDriver, Driver, Operation, PoolDriver};
+use crate::{ClusterApiDriver, Driver, Operation, PoolDriver, SetOptions};
 
-/// Defines the methods for one driver type. `$to_any` converts a reference to the driver to an [`AnyDriver`].
 macro_rules! set_methods {
-    ($driver:ty, $to_any:expr) => {
+    ($driver:ty) => {
         impl $driver {
             /// Checks every document of a set against what the earlier documents will leave. Changes nothing.
             ///
@@ -26,7 +24,7 @@ macro_rules! set_methods {
                 &'a self,
                 set: &'a DocumentSet,
             ) -> BoxFuture<'a, Result<SetCheck, Error>> {
-                Box::pin(async move { calls::check(&$to_any(self), set).await })
+                Box::pin(async move { calls::check(&self.clone().into(), set).await })
             }
 
             /// Returns the plan for [`apply_set`](Self::apply_set). Changes nothing.
@@ -41,9 +39,8 @@ macro_rules! set_methods {
                 set: &'a DocumentSet,
                 options: &'a SetOptions,
             ) -> BoxFuture<'a, Result<SetPreview, Error>> {
-                Box::pin(
-                    async move { calls::preview(&$to_any(self), set, options.to_request()).await },
-                )
+                let driver = for_set(self.clone().into(), options);
+                Box::pin(async move { calls::preview(&driver, set, options).await })
             }
 
             /// Applies the documents of a set, by default one at a time. Repeat the call to resume an interrupted run.
@@ -60,7 +57,7 @@ macro_rules! set_methods {
                 set: &DocumentSet,
                 options: &SetOptions,
             ) -> Operation<SetOutcome> {
-                start_apply($to_any(self), set.clone(), options.to_request())
+                start_apply(self.clone().into(), set.clone(), options.clone())
             }
 
             /// Returns the plan for [`delete_set`](Self::delete_set), without the resources that do not exist. Changes
@@ -72,7 +69,7 @@ macro_rules! set_methods {
                 &'a self,
                 set: &'a DocumentSet,
             ) -> BoxFuture<'a, Result<SetPreview, Error>> {
-                Box::pin(async move { calls::preview_delete(&$to_any(self), set).await })
+                Box::pin(async move { calls::preview_delete(&self.clone().into(), set).await })
             }
 
             /// Deletes the resources of a set in reverse order, and skips those that do not exist. If any deletion is
@@ -86,49 +83,43 @@ macro_rules! set_methods {
                 set: &DocumentSet,
                 options: &SetOptions,
             ) -> Operation<SetOutcome> {
-                start_delete($to_any(self), set.clone(), options.to_request())
+                start_delete(self.clone().into(), set.clone(), options.clone())
             }
         }
     };
 }
 
-set_methods!(AnyDriver, AnyDriver::clone);
-set_methods!(Driver, palette_to_any);
-set_methods!(ClusterApiDriver, cluster_api_to_any);
-set_methods!(PoolDriver, pools_to_any);
+set_methods!(AnyDriver);
+set_methods!(Driver);
+set_methods!(ClusterApiDriver);
+set_methods!(PoolDriver);
 
-fn palette_to_any(driver: &Driver) -> AnyDriver {
-    AnyDriver::Clusters(Box::new(driver.clone()))
+fn for_set(mut driver: AnyDriver, options: &SetOptions) -> AnyDriver {
+    options.pass_to_set(driver.run_mut());
+    driver
 }
 
-fn cluster_api_to_any(driver: &ClusterApiDriver) -> AnyDriver {
-    AnyDriver::ClusterApi(Box::new(driver.clone()))
+fn start_apply(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
+    let driver = for_set(driver, &options);
+    Operation::start(
+        supervise(&driver, Command::ApplySet, &set),
+        |report| async move { calls::apply(&driver, &set, &options, &report).await },
+    )
 }
 
-fn pools_to_any(driver: &PoolDriver) -> AnyDriver {
-    AnyDriver::Pools(Box::new(driver.clone()))
+fn start_delete(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
+    let driver = for_set(driver, &options);
+    Operation::start(
+        supervise(&driver, Command::DeleteSet, &set),
+        |report| async move { calls::delete(&driver, &set, &options, &report).await },
+    )
 }
 
-pub(crate) fn start_apply(
-    driver: AnyDriver,
-    set: DocumentSet,
-    request: RunRequest,
-) -> Operation<SetOutcome> {
-    let supervisor = Supervisor::new("apply_set", &list_names(&set), driver.clock());
-    Operation::start(supervisor, |report| async move {
-        calls::apply(&driver, &set, request, &report).await
-    })
-}
-
-pub(crate) fn start_delete(
-    driver: AnyDriver,
-    set: DocumentSet,
-    request: RunRequest,
-) -> Operation<SetOutcome> {
-    let supervisor = Supervisor::new("delete_set", &list_names(&set), driver.clock());
-    Operation::start(supervisor, |report| async move {
-        calls::delete(&driver, &set, request, &report).await
-    })
+/// The timeout is that of each document.
+fn supervise(driver: &AnyDriver, command: Command, set: &DocumentSet) -> Supervisor {
+    let mut supervisor = driver.run().supervise(command, &list_names(set));
+    supervisor.clock = driver.clock().clone();
+    supervisor.with_timeout(None)
 }
 
 fn list_names(set: &DocumentSet) -> String {

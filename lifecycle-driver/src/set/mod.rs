@@ -9,9 +9,8 @@
 //! | `schedule` | Decides which documents may start |
 //! | `run` | The runner of the SDKs and the CLI |
 //! | `offline`, `offline_estimate`, `followed_profiles` | The change between two sets, without any server |
-//! | `options`, `request`, `saved_plans`, `results` | The arguments and results of the public methods |
+//! | `saved_plans`, `results` | The plans and results of the public methods |
 //! | `calls`, `drivers`, `event_forwarder` | The public methods, for a set with one driver |
-//! | `typed_apply` | The public methods that apply one document |
 
 mod calls;
 mod deletion;
@@ -23,11 +22,9 @@ mod followed_profiles;
 mod footprints;
 mod offline;
 mod offline_estimate;
-mod options;
 pub(crate) mod plan_file;
 mod planned_set;
 mod planner;
-mod request;
 mod results;
 mod run;
 pub(crate) mod saved_plans;
@@ -35,22 +32,17 @@ mod schedule;
 mod shared_clusters;
 mod shortages;
 mod survey;
-mod typed_apply;
 mod verdict;
 
-pub(crate) use self::calls::{pool_driver_like, preview};
+pub(crate) use self::calls::pool_driver_like;
 pub use self::documents::DocumentSet;
 pub(crate) use self::documents::identity;
-pub(crate) use self::drivers::{start_apply, start_delete};
 pub use self::files::ReadOptions;
 pub(crate) use self::files::names_relative_file;
 pub(crate) use self::offline::preview_change;
-pub use self::options::SetOptions;
-pub use self::request::RunRequest;
 pub use self::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };
-pub(crate) use self::run::{Applied, run_alone};
 pub use self::saved_plans::SetPlan;
 pub use self::verdict::NOT_STARTED;
 

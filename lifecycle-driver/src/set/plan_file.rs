@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::saved_plans::{SetPlan, mark_fail_fast, text_is_saved_plan};
+use crate::SavedPlan;
 use crate::document::read_file;
 use crate::stored_file::{self, Readers};
 
@@ -73,6 +74,25 @@ impl PlanFile {
 
         let written = stored_file::replace(&self.path, text.as_bytes(), Readers::Owner);
         written.map_err(|error| failed(error.to_string()))
+    }
+}
+
+impl SavedPlan {
+    /// Reads the plan of one document from a file that [`save`](Self::save) or `palette-maas plan --out` has written.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be read, is no plan, is blocked, or
+    /// is for several documents.
+    pub fn read(path: impl AsRef<Path>) -> Result<Self, Error> {
+        Ok(SetPlan::read(path)?.into_single()?.0)
+    }
+
+    /// Writes the plan to a file that only its owner can read.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be written, or exists and is no plan.
+    pub fn save(&self, path: impl AsRef<Path>) -> Result<(), Error> {
+        save_preview(&json!(self), path.as_ref())
     }
 }
 

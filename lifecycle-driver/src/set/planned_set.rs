@@ -15,13 +15,13 @@ use super::shared_clusters::{Drainer, lock_drained_clusters};
 use super::shortages::Scarcity;
 use super::survey::Surveyor;
 use super::verdict::refuse_all;
+use crate::Problem;
 use crate::any::{AnyDriver, AnyPreview};
 use crate::gate::{Assessment, Effect};
 use crate::inventory::forecast::Forecast;
 use crate::inventory::region_erasure::expected_erasure;
 use crate::plan::text::outcome_so_far;
 use crate::progress::count_planned_replacements;
-use crate::{ApplyOptions, Problem};
 
 /// The plans of the documents of a set. It holds cached responses, so drop it when the run starts.
 pub struct PlannedSet {
@@ -122,7 +122,7 @@ impl PlannedSet {
             .iter()
             .position(releases_nodes)
             .map(|index| self.planner.driver(index));
-        let erase = match releasing.as_ref().and_then(AnyDriver::maas) {
+        let erase = match releasing.as_ref().and_then(|driver| driver.maas()) {
             Some(maas) => expected_erasure(maas).await,
             None => Erase::None,
         };
@@ -203,10 +203,7 @@ impl PlannedSet {
     ///
     /// # Errors
     /// One error for each document, if any of them would not start.
-    pub(super) async fn judge(
-        mut self,
-        options: &ApplyOptions,
-    ) -> Result<Vec<AdmittedMember>, Vec<Error>> {
+    pub(super) async fn judge(mut self) -> Result<Vec<AdmittedMember>, Vec<Error>> {
         for index in 0..self.assessments.len() {
             self.planner.members[index].driver.limits_mut().opening_plan = self.opening_plan(index);
         }
@@ -234,9 +231,7 @@ impl PlannedSet {
             let driver = planner.driver(index);
             let admitted = assessed.and_then(|assessed| {
                 previews.push(assessed.preview);
-                let admitted = assessed
-                    .proposal
-                    .admit(driver.limits(), driver.consent(options));
+                let admitted = assessed.proposal.admit(driver.limits(), driver.consent());
                 admitted.map_err(|error| error.in_file(&planner.members[index].document.file))
             });
             refusals.push(admitted.err());

@@ -33,6 +33,23 @@ pub struct SetPlan {
     source: String,
 }
 
+impl From<SavedPlan> for SetPlan {
+    fn from(plan: SavedPlan) -> Self {
+        Self {
+            plans: vec![plan],
+            previews: vec![Value::Null],
+            is_fail_fast: false,
+            source: "`plan`".to_owned(),
+        }
+    }
+}
+
+impl From<&SavedPlan> for SetPlan {
+    fn from(plan: &SavedPlan) -> Self {
+        plan.clone().into()
+    }
+}
+
 impl SetPlan {
     /// Reads a serialized [`SetPreview`](crate::SetPreview), or a file that `palette-maas plan --out` has saved.
     ///
@@ -52,7 +69,19 @@ impl SetPlan {
         Self::from_json(&tree.to_json(), file)
     }
 
-    pub(super) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
+    /// Reads the `plan` of a call from another language: a preview, a saved plan or a path.
+    pub(crate) fn from_argument(value: &Value, is_for_set: bool) -> Result<Self, Error> {
+        match value {
+            _ if !is_for_set => read_single_plan(value).map(|(plan, is_fail_fast)| Self {
+                is_fail_fast,
+                ..plan.into()
+            }),
+            Value::String(path) => Self::read(path),
+            preview => Self::from_json(preview, "`plan`"),
+        }
+    }
+
+    fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
         previews(value).iter().try_for_each(raise_blockers)?;
         Self::from_feasible_previews(value, source)
     }
@@ -138,7 +167,7 @@ impl SetPlan {
     }
 
     /// Returns the plan of a call that has a single target, and whether it was made with `fail_fast`.
-    fn into_single(mut self) -> Result<(SavedPlan, bool), Error> {
+    pub(crate) fn into_single(mut self) -> Result<(SavedPlan, bool), Error> {
         if self.plans.len() != 1 {
             let reason = format!(
                 "the plan is for {} documents, but the call has one",
@@ -252,7 +281,7 @@ impl ReviewedPlan {
 }
 
 /// Reads the argument `name` of a call that has a single target. Returns the plan, and whether it was made with `fail_fast`.
-pub(super) fn read_single_plan(arguments: &Value) -> Result<(SavedPlan, bool), Error> {
+fn read_single_plan(arguments: &Value) -> Result<(SavedPlan, bool), Error> {
     if let Value::String(path) = arguments {
         if !Path::new(path).exists() {
             let error = Error::invalid_input(format!("`plan`: the file {path} does not exist"));

@@ -59,6 +59,17 @@ fn join_with_line_prefix(lines: &[&str], start: &str) -> String {
     text
 }
 
+/// Replaces each ``[`name`]`` in the documentation of a driver method with the name as a language spells it.
+pub(crate) fn spell_names(doc: &str, spell: impl Fn(&str) -> String) -> String {
+    let mut parts = doc.split("[`");
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (name, rest) = part.split_once("`]").unwrap_or((part, ""));
+        text += &format!("`{}`{rest}", spell(name));
+    }
+    trimmed_lines(&text).join("\n")
+}
+
 /// Replaces each rustdoc link with the name of its target.
 fn strip_links(doc: &str) -> String {
     let mut text = String::new();

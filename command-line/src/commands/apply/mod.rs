@@ -9,9 +9,8 @@ use std::time::Duration;
 
 use clap::Args;
 use lifecycle_core::Pct;
-use lifecycle_driver::ApplyOptions;
+use lifecycle_driver::RunOptions;
 use lifecycle_driver::any::AnyDocument;
-use lifecycle_driver::gateway::DEFAULT_MANIFEST;
 use lifecycle_driver::stepwise::{ApplyRun, plan_members};
 use sdk_transport::Error;
 
@@ -126,18 +125,9 @@ pub(crate) async fn apply_documents(
         invocation.serve_metrics(address).await?;
     }
 
+    let options = arguments.to_options();
     let configure = |driver| {
-        let driver = hooks::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
-            .with_limits(None, arguments.max_lost)
-            .ignore_windows(arguments.ignore_windows)
-            .ignore_validation(arguments.ignore_blockers)
-            .prune(arguments.prune)
-            .allow(arguments.allow.risks())
-            .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
-        match arguments.timeout {
-            Some(timeout) => driver.timeout(timeout),
-            None => driver,
-        }
+        hooks::add_shell_hooks_to_pool_driver(driver, &arguments.hooks).with_defaults(&options)
     };
     let jobs = invocation
         .create_set_members(&arguments.backend, documents, configure)
@@ -155,13 +145,6 @@ pub(crate) async fn apply_documents(
 
     let run = ApplyRun {
         members: review.members(),
-        options: ApplyOptions::new()
-            .approve_repave(arguments.approve_repave)
-            .ignore_blockers(arguments.ignore_blockers),
-        manifest: arguments
-            .manifest
-            .clone()
-            .unwrap_or_else(|| DEFAULT_MANIFEST.into()),
         schedule: arguments.schedule.to_options(),
     };
     let mut front_end = FrontEnd::new(review);
@@ -187,6 +170,19 @@ pub(crate) async fn apply_documents(
 }
 
 impl ApplyArguments {
+    fn to_options(&self) -> RunOptions {
+        let mut options = self.bootstrap.to_options();
+        options.max_lost = self.max_lost;
+        options.timeout = self.timeout;
+        options.manifest.clone_from(&self.manifest);
+        options
+            .approve_repave(self.approve_repave)
+            .ignore_blockers(self.ignore_blockers)
+            .ignore_windows(self.ignore_windows)
+            .prune(self.prune)
+            .allow(self.allow.risks())
+    }
+
     /// Rejects options that would have no effect.
     fn reject_options_without_effect(&self, documents: &[AnyDocument]) -> Result<(), Error> {
         let given = [

@@ -56,7 +56,7 @@ enums! {
 // Options of the drivers, the engine and connections.
 family! {
     [Default]
-    driver::ApplyOptions, driver::ReadOptions, driver::ReplaceOptions, driver::SetOptions, driver::WatchOptions, pools::AdoptOptions,
+    driver::ReadOptions, driver::ReplaceOptions, driver::RunOptions, driver::WatchOptions, pools::AdoptOptions,
     pools::RepairOptions, pools::ServiceOptions, lifecycle::PreviewOptions, lifecycle::RolloutOptions,
     palette_maas::WaitOptions, palette_maas::TlsOptions, palette_maas::RetryPolicy,
 }

@@ -16,10 +16,9 @@ use crate::fleet::returning::total_disk_gb;
 use crate::planner::{MachineDeployment, MachineSet, rolling_update};
 use crate::prelude::*;
 use crate::{
-    Action, ClusterObs, ClusterSpec, Code, Decision, DeployMode, Erase, Finding, Id, Machine,
-    MachineStatus, Maintenance, ManagedBy, Millis, Node, Plan, Planner, PoolSpec, PoolStatus,
-    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key, duration_text,
-    ms_of,
+    Action, ClusterObs, ClusterSpec, Decision, DeployMode, Erase, Id, Machine, MachineStatus,
+    ManagedBy, Millis, Node, Plan, Planner, PoolSpec, PoolStatus, State, Status, Step, StepTime,
+    Strategy, Timings, Verb, World, cluster_pool_key, ms_of,
 };
 
 use self::deployments::Deployment;

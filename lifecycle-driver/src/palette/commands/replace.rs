@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use lifecycle_core::ClusterSpec;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use crate::command::Command;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Effect, Permit, Protections};
 use crate::palette::context::Context;
@@ -20,7 +21,7 @@ use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::replacement_record::{store_record, to_pool_facts};
 use crate::problem::none_if_not_found;
-use crate::reconcile::{Awaited, Reporter, Supervisor};
+use crate::reconcile::{Awaited, Reporter};
 use crate::remaining::{WorkKind, of_kind};
 use crate::replacement::back_end::{ClusterFacts, ClusterNodes, Environment, Health, Rollout};
 use crate::replacement::etcd_pods::read_etcd_pods;
@@ -51,8 +52,7 @@ pub(crate) fn start_replace(
     options: &ReplaceOptions,
 ) -> Operation<ReplacedNodes> {
     let (context, cluster, options) = (context.clone(), cluster.to_owned(), options.clone());
-    let supervisor =
-        Supervisor::new("replace", &cluster, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::Replace, &cluster);
     Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{cluster} (cluster): reading current state"));
         let (context, stored) = find_cluster(&context, &cluster).await?;
@@ -77,10 +77,7 @@ fn to_environment(context: &Context, cluster: &str) -> Environment {
         project: context.project.name().map(str::to_owned),
         endpoints: context.endpoints(),
         maas: context.maas.clone(),
-        clock: context.clock.clone(),
-        policy: context.policy.clone(),
-        watch: context.watch.clone(),
-        limits: context.limits.clone(),
+        run: context.run.clone(),
     }
 }
 

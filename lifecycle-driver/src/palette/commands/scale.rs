@@ -11,6 +11,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry};
 use tokio::sync::Mutex;
 
 use super::update::build_apply_result;
+use crate::command::Command;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
 use crate::palette::context::Context;
@@ -33,7 +34,7 @@ use crate::plan::operation_plan::OperationPlan;
 use crate::plan::operation_plan::plan_changed_error;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
-use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
+use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::status::count;
 use crate::{
@@ -445,7 +446,7 @@ pub(crate) fn start_scale(
     let context = context.clone();
     let cluster = cluster.to_owned();
     let pool = pool.map(str::to_owned);
-    let supervisor = Supervisor::new("scale", &cluster, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::Scale, &cluster);
     Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{cluster} (cluster): reading current state"));
         let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
@@ -460,8 +461,7 @@ pub(crate) fn start_gateway_resize(
 ) -> Operation<AppliedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    let supervisor =
-        Supervisor::new("resize_gateway", &name, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::ResizeGateway, &name);
     Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{name} (gateway): reading current state"));
         let resize = Resize::observe_gateway(&context, &name, size).await?;

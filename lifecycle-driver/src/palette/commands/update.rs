@@ -6,6 +6,7 @@ use palette_client::{ApplyAction, ProfileOptions, ProfilesOptions};
 use sdk_transport::{Error, ErrorKind};
 
 use super::create::{submit_new_cluster, wait_for_creation};
+use crate::command::Command;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::verdict::judge;
 use crate::gate::{Consent, Permit};
@@ -30,7 +31,7 @@ use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use crate::plan::binding::concurrent_change_warning;
 use crate::reconcile::on_heap;
-use crate::reconcile::{Reporter, Supervisor, retry};
+use crate::reconcile::{Reporter, retry};
 use crate::{AppliedCluster, DocumentRef, EventKind, Figure, Operation, Problem, Status};
 
 /// An update that the gate has let start.
@@ -229,16 +230,11 @@ async fn resolve_cluster_profile(
     }
 }
 
-pub(crate) fn start_apply(
-    context: &Context,
-    source: DocumentRef<'_>,
-    consent: Consent,
-) -> Operation<AppliedCluster> {
+pub(crate) fn start_apply(context: &Context, source: DocumentRef<'_>) -> Operation<AppliedCluster> {
     let context = context.for_operation();
     let (document, positions) = source.into_owned();
-    let context = context.ignoring_validation(consent.ignores_blockers);
-    let supervisor =
-        Supervisor::new("apply", &document.name, &context.clock).limited_by(&context.watch);
+    let consent = context.consent;
+    let supervisor = context.supervise(Command::ApplyCluster, &document.name);
     Operation::start(supervisor, |report| async move {
         let source = DocumentRef::from((&document, &positions));
         reject_unusable_document(source)?;

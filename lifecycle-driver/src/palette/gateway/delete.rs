@@ -8,6 +8,7 @@ use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
+use crate::command::Command;
 use crate::deletion::{
     DeletedCluster, find_abandoned_machines, list_unrecorded_machines, with_erasure_if_planned,
 };
@@ -25,7 +26,7 @@ use crate::palette::store::cluster::{ClusterState, StoredCluster, is_deletion_st
 use crate::palette::store::profiles::in_scope_of;
 use crate::plan::operation_plan::OperationPlan;
 use crate::problem::{ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Reporter, Supervisor, Wait, poll_until};
+use crate::reconcile::{Reporter, Wait, poll_until};
 use crate::releases::{ReleaseRecord, record_not_saved_warning};
 use crate::status::count;
 use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind};
@@ -36,8 +37,7 @@ const RESET_EFFECT_MS: Millis = 15 * 60_000;
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();
     let name = name.to_owned();
-    let supervisor =
-        Supervisor::new("delete_gateway", &name, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::DeleteGateway, &name);
     Operation::start_keeping_warnings(supervisor, |report| async move {
         run_gateway_deletion(&context, &name, &report).await
     })

@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::ops::ControlFlow;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use call_definitions::data;
@@ -24,6 +24,7 @@ use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document, to_cluster_document,
 };
+use crate::command::Command;
 use crate::document::empty_value_errors;
 use crate::gate::Consent;
 use crate::gate::{Effect, Permit, Progress};
@@ -47,7 +48,7 @@ use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
 use crate::reconcile::on_heap;
 use crate::reconcile::operation::HasWarnings;
-use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
+use crate::reconcile::{Awaited, Reporter, Wait, poll_until};
 use crate::{Change, Created, MAAS_UNCHECKED, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
@@ -91,16 +92,14 @@ pub(crate) fn start_gateway_install(
     context: &Context,
     gateway: &GatewayDocument,
     positions: &Positions,
-    manifest: PathBuf,
-    consent: Consent,
 ) -> Operation<InstalledGateway> {
-    let context = context
-        .for_operation()
-        .ignoring_validation(consent.ignores_blockers);
+    let context = context.for_operation();
+    let consent = context.consent;
+    let manifest = context.gateway_manifest.clone();
+    let manifest = manifest.unwrap_or_else(|| super::DEFAULT_MANIFEST.into());
     let gateway = gateway.clone();
     let positions = positions.clone();
-    let supervisor =
-        Supervisor::new("apply", &gateway.name, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::ApplyGateway, &gateway.name);
     Operation::start_keeping_warnings(supervisor, |report| async move {
         let empty_values = empty_value_errors(&gateway, &positions);
         if !empty_values.is_empty() {

@@ -7,6 +7,7 @@ use tokio::sync::Mutex;
 
 use super::install::wait_until_gateway_running;
 use super::upgrade_plan::GatewayUpgrade;
+use crate::command::Command;
 use crate::gate::{Assessment, Consent, Permit};
 use crate::palette::commands::update::build_apply_result;
 use crate::palette::context::Context;
@@ -17,7 +18,7 @@ use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::goal::{UpdateGoal, awaited_packs};
 use crate::palette::plan::rollout_record::record_for_gateway_upgrade;
 use crate::plan::approval::describe_replacement;
-use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
+use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::warning_codes::UNFINISHED_UPGRADE;
 use crate::{AppliedCluster, Operation, Problem, Status};
 
@@ -28,8 +29,7 @@ pub(crate) fn start_gateway_upgrade(
 ) -> Operation<AppliedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    let supervisor =
-        Supervisor::new("upgrade_gateway", &name, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::UpgradeGateway, &name);
     Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{name} (gateway): reading current state"));
         let upgrade = Box::pin(GatewayUpgrade::observe(&context, &name)).await?;

@@ -11,11 +11,12 @@ use super::results::AppliedProfile;
 use super::stored::{RECORD_ANNOTATION, StoredProfile};
 use super::variables::to_request;
 use crate::Operation;
+use crate::command::Command;
 use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
 use crate::palette::store::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::problem::problems_to_error;
-use crate::reconcile::{Reporter, Supervisor};
+use crate::reconcile::Reporter;
 
 /// A lost response or a concurrent run makes the operation plan again.
 const MAX_ATTEMPTS: u32 = 3;
@@ -26,8 +27,7 @@ pub(crate) fn start_profile_apply(
 ) -> Operation<AppliedProfile> {
     let context = context.for_operation();
     let file = file.clone();
-    let supervisor =
-        Supervisor::new("apply_profile", &file.name, &context.clock).limited_by(&context.watch);
+    let supervisor = context.supervise(Command::ApplyProfile, &file.name);
     Operation::start_keeping_warnings(supervisor, |report| async move {
         let mut plan = Box::pin(plan_profile(&context, &file)).await?;
         let first = plan.preview.clone();

@@ -6,11 +6,11 @@ use sdk_transport::Error;
 use super::file::ProfileSelector;
 use super::results::DeletedProfile;
 use super::stored::{ProfileVersions, StoredProfile};
+use crate::command::Command;
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
 use crate::plan::operation_plan::OperationPlan;
 use crate::problem::none_if_not_found;
-use crate::reconcile::Supervisor;
 use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind};
 
 async fn plan_deletion(
@@ -60,8 +60,7 @@ pub(crate) fn start_profile_deletion(
     selector: ProfileSelector,
 ) -> Operation<DeletedProfile> {
     let context = context.clone();
-    let supervisor = Supervisor::new("delete_profile", &selector.name, &context.clock)
-        .limited_by(&context.watch);
+    let supervisor = context.supervise(Command::DeleteProfile, &selector.name);
     Operation::start_keeping_warnings(supervisor, |report| async move {
         let (context, StoredProfile { profile, .. }, proposal) =
             plan_deletion(&context, selector).await?;

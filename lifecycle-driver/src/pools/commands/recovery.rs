@@ -133,7 +133,7 @@ pub(crate) fn context_after_deadline(ctx: &Context) -> Option<Context> {
     (deadline::has_passed() && sent_writes::has_written()).then(|| {
         let mut ctx = ctx.clone();
         let timeout = ctx.watch.chosen_timeout().unwrap_or_default();
-        ctx.watch = ctx.watch.timeout(timeout + CLEANUP_GRACE);
+        ctx.watch = ctx.watch.clone().timeout(timeout + CLEANUP_GRACE);
         ctx
     })
 }

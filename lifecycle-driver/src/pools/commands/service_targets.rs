@@ -20,9 +20,9 @@ use super::service::outage::give_up_after_resuming;
 use super::service::preflight::plan_restarts_or_tests;
 use super::service::run_restarts_or_tests;
 use crate::cluster_worker_access::ClusterManager;
+use crate::command::Command;
 use crate::kubernetes::ApiServer;
 use crate::maas_access::MaasAccess;
-use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsDocument;
@@ -31,7 +31,8 @@ use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::members::read_snapshot;
 use crate::reconcile::Supervisor;
-use crate::{Operation, SavedPlan, WatchOptions};
+use crate::run_context::RunContext;
+use crate::{Operation, SavedPlan};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
 /// running cluster.
@@ -170,12 +171,10 @@ impl ServiceTargets {
         cluster: &str,
         manager: Arc<dyn ClusterManager>,
         maas: &Client,
-        watch: &WatchOptions,
-        limits: &OperationLimits,
+        run: &RunContext,
     ) -> Self {
         let mut ctx = Context::new(maas.clone());
-        ctx.watch = watch.clone();
-        ctx.limits = limits.clone();
+        ctx.copy_options_of(run);
         let kind = TargetKind::Cluster(cluster.to_owned(), manager);
         Self::new(ctx, kind)
     }
@@ -235,6 +234,23 @@ impl ServiceTargets {
         }
     }
 
+    /// Like [`Self::supervisor`], for the command for machine pools or for a cluster.
+    fn supervise(
+        &self,
+        [for_pools, for_cluster]: [Command; 2],
+        timeout: impl FnOnce(&Context) -> Option<Duration>,
+    ) -> Supervisor {
+        let Access::Connected(targets) = &self.access else {
+            return self.supervisor(for_cluster.action(), timeout);
+        };
+        let command = match targets.kind {
+            TargetKind::Cluster(..) => for_cluster,
+            TargetKind::Pools(_) | TargetKind::PoolsByName(_) => for_pools,
+        };
+        let supervisor = targets.ctx.supervise(command, targets.name());
+        supervisor.with_timeout(timeout(&targets.ctx))
+    }
+
     fn hooks_mut(&mut self) -> &mut Hooks {
         match &mut self.access {
             Access::Connected(targets) => &mut targets.ctx.hooks,
@@ -288,7 +304,8 @@ impl ServiceTargets {
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let targets = self.for_command();
         let options = options.clone();
-        let supervisor = self.supervisor("service", |ctx| ctx.watch.chosen_timeout());
+        let commands = [Command::ServicePools, Command::ServiceCluster];
+        let supervisor = self.supervise(commands, |ctx| ctx.watch.chosen_timeout());
         Operation::start_keeping_warnings(supervisor, |report| async move {
             let targets = targets?;
             let desired = targets.desired_state(Purpose::Service).await?;
@@ -339,7 +356,8 @@ impl ServiceTargets {
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
         let targets = self.for_command();
         let options = options.clone();
-        let supervisor = self.supervisor("repair", |ctx| {
+        let commands = [Command::RepairPools, Command::RepairCluster];
+        let supervisor = self.supervise(commands, |ctx| {
             if options.watch {
                 ctx.limits.call_timeout
             } else {

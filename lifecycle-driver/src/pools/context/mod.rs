@@ -15,12 +15,12 @@ pub(crate) mod user_data_secrets;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use lifecycle_core::Policy;
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Millis, Policy};
 use maas_client::compatibility::Feature;
 use maas_client::rights::{Right, Rights};
 use maas_client::{Client, Machine};
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind};
 
 use self::adopted_members::AdoptedMembers;
 use self::hooks::Hooks;
@@ -29,10 +29,9 @@ use self::known_members::KnownMembers;
 use crate::calendar::Calendar;
 use crate::gate::{Permit, RecoveryPermit};
 use crate::holders::ClaimSource;
-use crate::inventory::forecast::Forecast;
-use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
-use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
+use crate::run_context::{RunContext, extends_run_context};
+use crate::{Endpoints, IN_MAINTENANCE, Problem};
 
 /// What an operation may do to machines. [`Guard`](super::execute::guarded_requests::Guard) enforces it.
 #[derive(Clone, Copy, Debug)]
@@ -45,24 +44,21 @@ pub(crate) enum Access {
 /// The clients and settings of a driver. They do not change during an operation.
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
+    pub(crate) run: RunContext,
     pub(crate) maas: Client,
     pub(crate) identity: Identity,
     pub(crate) adopted: AdoptedMembers,
     pub(crate) known_members: KnownMembers,
     /// Whether the command must search the region even if no member seems to be missing.
     pub(crate) requires_search: bool,
-    pub(crate) clock: Clock,
-    pub(crate) policy: Policy,
-    pub(crate) watch: WatchOptions,
     pub(crate) hooks: Hooks,
-    pub(crate) limits: OperationLimits,
     pub(crate) access: Access,
 
-    pub(crate) ignores_windows: bool,
-    pub(crate) forecast: Forecast,
     /// A back end whose machines an adoption must refuse.
     pub(crate) clusters: Option<Arc<dyn ClaimSource>>,
 }
+
+extends_run_context!(Context);
 
 impl Context {
     /// Returns the error for a right that `subject` needs for these machines, if it is known to be missing.
@@ -107,20 +103,15 @@ impl Context {
 
     pub(crate) fn new(maas: Client) -> Self {
         Self {
-            clock: maas.server_clock(),
+            run: RunContext::new(maas.server_clock(), Policy::for_machine_pools(false)),
             identity: Identity::new(maas.clone()),
             adopted: AdoptedMembers::default(),
             known_members: KnownMembers::default(),
             requires_search: false,
             maas,
-            policy: Policy::for_machine_pools(false),
-            watch: WatchOptions::default(),
             hooks: Hooks::default(),
-            limits: OperationLimits::default(),
             access: Access::ReadOnly,
 
-            ignores_windows: false,
-            forecast: Forecast::default(),
             clusters: None,
         }
     }
@@ -163,10 +154,6 @@ impl Context {
             return None;
         }
         Calendar::of(document?)
-    }
-
-    pub(crate) fn now_ms(&self) -> Millis {
-        self.clock.now().as_millisecond()
     }
 
     pub(crate) fn endpoints(&self) -> Endpoints {

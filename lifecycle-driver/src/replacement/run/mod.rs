@@ -43,7 +43,7 @@ pub(crate) async fn replace_nodes(
     let request = Request::at_start(env, options, &facts, &selection);
     let assessment = Box::pin(request.assess(back_end)).await?;
     let consent = Consent {
-        approves_repave: options.approve_repave,
+        approves_repave: options.approve_repave || env.consent.approves_repave,
         ..Consent::NONE
     };
     let warnings = assessment.proposal.skipped_checks.clone();

@@ -1,7 +1,6 @@
 //! Applies a set: plans it, has it reviewed, gives the verdict and runs the documents.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 
 use async_trait::async_trait;
 use futures_util::future::BoxFuture;
@@ -10,7 +9,7 @@ use sdk_transport::Error;
 use super::RunObserver;
 use super::erasure::after_erasure;
 use super::runner::{DocumentResult, Work, limit_planning, run_documents};
-use crate::any::{AnyDriver, AnyOutcome, AnyPreview};
+use crate::any::{AnyOutcome, AnyPreview};
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
@@ -20,7 +19,7 @@ use crate::set::planner::SetMember;
 use crate::set::schedule::{Footprint, RunEstimate, Schedule, ScheduleOptions};
 use crate::set::shortages::Scarcity;
 use crate::set::survey::Surveyor;
-use crate::{ApplyOptions, Operation, SavedPlan, WatchOptions};
+use crate::{Operation, SavedPlan, WatchOptions};
 
 /// Shows the plans of a run, and decides whether it starts.
 #[async_trait]
@@ -58,10 +57,6 @@ pub enum ApplyApproval {
 pub struct ApplyRun {
     /// The documents in order, each with its driver.
     pub members: Vec<SetMember>,
-    /// The options for clusters and gateways.
-    pub options: ApplyOptions,
-    /// Where to save the manifest that registers a new gateway.
-    pub manifest: PathBuf,
     /// How the documents share the run.
     pub schedule: ScheduleOptions,
 }
@@ -85,9 +80,9 @@ impl ApplyRun {
             approves_repave,
         } = reviewer.review(previews, estimate).await?
         {
-            self.options.approve_repave |= approves_repave;
             for (member, plan) in self.members.iter_mut().zip(plans) {
                 member.driver = member.driver.clone().with_limits(plan.as_ref(), None);
+                member.driver.run_mut().consent.approves_repave |= approves_repave;
             }
             planned = None;
         }
@@ -103,7 +98,9 @@ impl ApplyRun {
     /// Gives every driver the options of the run. A plan keeps its own copies of the drivers, so this comes first.
     fn bind_options(&mut self) {
         for member in &mut self.members {
-            member.driver = bind_run_options(member.driver.clone(), &self.options, self.schedule);
+            let limits = member.driver.limits_mut();
+            limits.fails_fast |= self.schedule.fail_fast;
+            limits.versions.enable();
         }
     }
 
@@ -174,7 +171,7 @@ impl ApplyRun {
             None => self.plan().await,
         };
         let driver = self.members.first().map(|member| &member.driver);
-        limit_planning(driver, planned.judge(&self.options)).await
+        limit_planning(driver, planned.judge()).await
     }
 
     /// Ends the interrupted steps of the machine pools in a set that was refused.
@@ -199,19 +196,6 @@ impl ApplyRun {
         }
         results
     }
-}
-
-/// Returns the driver with which a run plans and applies a document.
-pub(super) fn bind_run_options(
-    driver: AnyDriver,
-    options: &ApplyOptions,
-    schedule: ScheduleOptions,
-) -> AnyDriver {
-    let mut driver = driver.ignore_validation(options.ignore_blockers);
-    let limits = driver.limits_mut();
-    limits.fails_fast |= schedule.fail_fast;
-    limits.versions.enable();
-    driver
 }
 
 struct Applying<'a> {
@@ -257,7 +241,7 @@ impl Work for Applying<'_> {
         let SetMember { document, driver } = &admitted.member;
         self.check_profiles_applied(&admitted.member, results)?;
 
-        let operation = driver.start_document(document, &self.run.options, &self.run.manifest)?;
+        let operation = driver.start_document(document)?;
         Ok(after_erasure(admitted, operation))
     }
 

@@ -6,7 +6,6 @@ mod apply;
 mod delete;
 mod erasure;
 mod runner;
-mod single;
 mod state;
 
 use async_trait::async_trait;
@@ -14,7 +13,6 @@ use sdk_transport::Error;
 
 pub use self::apply::{ApplyApproval, ApplyReviewer, ApplyRun};
 pub use self::delete::{DeletionApproval, DeletionReviewer, DeletionRun};
-pub(crate) use self::single::{Applied, run_alone};
 pub use self::state::RunState;
 use crate::Event;
 use crate::any::AnyOutcome;

@@ -110,10 +110,6 @@ impl RunState {
         unfinished.map(Phase::remainder).collect()
     }
 
-    pub(super) fn remainder_of(&self, index: usize) -> Remainder {
-        self.lock()[index].remainder()
-    }
-
     /// Returns the remainder of the whole run.
     pub(crate) fn remainder(&self) -> Remainder {
         let mut total = Remainder::default();

@@ -7,6 +7,7 @@ mod machine_holders;
 mod machine_waits;
 mod machines_in_maintenance;
 mod missing_images;
+mod option_table;
 mod preflight;
 mod region_load;
 mod regions;

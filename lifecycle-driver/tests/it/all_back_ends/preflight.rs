@@ -1,7 +1,5 @@
 //! `check` for every kind of document, before and after its resources exist.
 
-use std::path::Path;
-
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
@@ -255,7 +253,7 @@ async fn palette_driver_rejects_documents_meant_for_direct_maas_management() {
             found.contains("`managed_by: engine` cannot be applied"),
             "{found}"
         );
-        let applying = driver.apply(&document, &ApplyOptions::new(), Path::new("unused.yaml"));
+        let applying = driver.apply(&document, &ApplyOptions::new());
         let error = applying.unwrap().await.unwrap_err();
         assert!(
             error

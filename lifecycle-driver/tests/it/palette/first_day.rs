@@ -90,11 +90,11 @@ impl Day {
 
         while let Err(error) = self.run(self.lab.driver.apply_set(&set, &options)).await {
             let error = error.to_string();
-            if error.contains("`ignore_blockers`") && !options.ignore_blockers {
-                options.ignore_blockers = true;
+            if error.contains("`ignore_blockers`") && options.ignore_blockers.is_none() {
+                options.ignore_blockers = Some(true);
                 self.followed.push("ignore_blockers");
-            } else if error.contains("approve_repave") && !options.approve_repave {
-                options.approve_repave = true;
+            } else if error.contains("approve_repave") && options.approve_repave.is_none() {
+                options.approve_repave = Some(true);
                 self.followed.push("approve_repave");
             } else if error.contains("rename the correct gateway")
                 && !self.followed.contains(&"rename")

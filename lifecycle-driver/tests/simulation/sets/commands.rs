@@ -159,11 +159,13 @@ impl Session {
 
     fn options(&self) -> Result<SetOptions, Error> {
         let run = &self.directory["run"];
-        let mut options = SetOptions::new()
-            .fail_fast(run["fail_fast"] == true && !driver_fails_fast(&self.connection));
+        let mut options = SetOptions::new();
+        options.fail_fast = run["fail_fast"]
+            .as_bool()
+            .filter(|_| !driver_fails_fast(&self.connection));
         options.concurrency = serde_json::from_value(run["concurrency"].clone()).unwrap();
         if let Command::Apply(Apply { approve, max_lost }) = self.command {
-            (options.approve_repave, options.max_lost) = (approve, max_lost.map(Pct::Count));
+            (options.approve_repave, options.max_lost) = (Some(approve), max_lost.map(Pct::Count));
         }
         if let Some(plan) = &self.plan {
             let file = serde_json::to_string(&plan.preview).unwrap();

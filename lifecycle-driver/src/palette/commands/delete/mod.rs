@@ -22,6 +22,7 @@ use self::stall::{
     pending_repave_warning,
 };
 use self::start_time::DeletionStart;
+use crate::command::Command;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
     find_abandoned_machines, leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
@@ -39,7 +40,7 @@ use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
 use crate::plan::operation_plan::OperationPlan;
 use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
-use crate::reconcile::{Awaited, Reporter, Supervisor};
+use crate::reconcile::{Awaited, Reporter};
 use crate::replacement::after_deletion::{announce_keep_out, keep_machines_out};
 use crate::status::planning_input::EngineInput;
 use crate::status::{ObservedMachine, Status};
@@ -185,7 +186,12 @@ pub(crate) fn start_deletion(
 ) -> Operation<DeletedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    let supervisor = Supervisor::new("delete", &name, &context.clock).limited_by(&context.watch);
+    let command = match mode {
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => Command::DeleteCluster,
+        DeletionMode::Abort => Command::Abort,
+        DeletionMode::Force { .. } => Command::ForceDelete,
+    };
+    let supervisor = context.supervise(command, &name);
     let is_forced = matches!(mode, DeletionMode::Force { .. });
     let operation = Operation::start_keeping_warnings(supervisor, |report| async move {
         run_deletion(&context, &name, mode, &report).await

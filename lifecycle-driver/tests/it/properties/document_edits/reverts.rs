@@ -1,7 +1,5 @@
 //! Applies an edit, completely or halfway, and then applies the earlier document.
 
-use std::path::Path;
-
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::{ApplyOptions, EventKind, OfflinePreview};
 use serde_json::{Value, json};
@@ -70,10 +68,7 @@ impl Target<'_> {
         is_halfway: bool,
     ) -> Result<(), String> {
         let writes = (self.count_writes)();
-        let mut operation = self
-            .driver
-            .apply(edited, options, Path::new("unused"))
-            .unwrap();
+        let mut operation = self.driver.apply(edited, options).unwrap();
         while let Some(event) = operation.next().await {
             if is_halfway
                 && matches!(event.kind, EventKind::Node { .. })

@@ -1,7 +1,5 @@
 //! Saves the plan of an edit, lets somebody else change the same field, and then applies the plan.
 
-use std::path::Path;
-
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::{ApplyOptions, PLAN_CHANGED};
 use sdk_transport::Error;
@@ -42,10 +40,7 @@ pub(super) async fn apply(
     document: &AnyDocument,
     options: &ApplyOptions,
 ) -> Result<(), Error> {
-    driver
-        .apply(document, options, Path::new("unused"))?
-        .await
-        .map(drop)
+    driver.apply(document, options)?.await.map(drop)
 }
 
 impl Target<'_> {
