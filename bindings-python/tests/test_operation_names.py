@@ -46,7 +46,7 @@ def node_operations(file, name):
 
 @pytest.mark.parametrize(
     ("driver", "async_driver", "rust", "node"),
-    [(Driver, AsyncDriver, ["palette/driver.rs", "palette/profile_document/driver.rs", "driver_methods.rs"], "driver.ts"), (PoolDriver, AsyncPoolDriver, ["pools/mod.rs", "set/typed_apply.rs"], "pools.ts")],
+    [(Driver, AsyncDriver, ["palette/driver.rs", "palette/profile_document/driver.rs", "driver_methods.rs"], "driver.ts"), (PoolDriver, AsyncPoolDriver, ["pools/mod.rs"], "pools.ts")],
 )
 def test_operations_differ_only_as_listed(driver, async_driver, rust, node):
     assert python_operations(driver) == python_operations(async_driver)

@@ -66,7 +66,7 @@ pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
 pub use any::offline_preview::OfflinePreview;
 pub use deletion::{DeletedCluster, DeletionPreview, LEFTOVERS, Leftover};
-pub use document::{AsDocument, ClusterDocument, DocumentRef, GatewayDocument};
+pub use document::{ClusterDocument, DocumentRef, GatewayDocument};
 pub use gate::protections::IN_MAINTENANCE;
 pub use gate::risks::{DATA_LOSS, NO_DRAIN, REPLACEMENT, Risk};
 pub use gate::unchecked::HIDDEN_MACHINE;

@@ -31,8 +31,9 @@ pub use lifecycle_driver::{
     Operation, OperationUpdate, PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange,
     ProfileDocument, ProfilePreview, ProfileSelector, Purpose, REPLACEMENT, RESERVED_MACHINE,
     ReadOptions, Remainder, RemainingWork, RepairStatus, ReplaceOptions, ReplacedNodes, Resource,
-    ResourceKind, Risk, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status,
-    TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, WatchOptions, WorkKind, WorkState,
+    ResourceKind, Risk, RunOptions, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan,
+    SetPreview, Status, TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, WatchOptions,
+    WorkKind, WorkState,
     any::{AnyDocument, DocumentKind},
     document, gateway, progress,
 };

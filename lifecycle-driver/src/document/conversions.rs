@@ -1,6 +1,5 @@
 //! Conversions between the documents that drivers take, and the plain documents of [`spec`].
 
-use std::borrow::Cow;
 use std::ops::Deref;
 
 use lifecycle_core::spec::{self, tree::Positions};
@@ -8,7 +7,7 @@ use sdk_transport::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use serde_json::Value;
 
-use super::{AsDocument, GatewayDocument};
+use super::GatewayDocument;
 use crate::any::AnyDocument;
 use crate::{ClusterDocument, PoolsDocument, ProfileDocument};
 
@@ -34,18 +33,6 @@ impl From<spec::GatewayDocument> for GatewayDocument {
 
 macro_rules! conversions {
     ($($file:ty => $plain:ty, $inline_files:expr);*) => {$(
-        impl AsDocument<$file> for $file {
-            fn as_document(&self) -> Cow<'_, $file> {
-                Cow::Borrowed(self)
-            }
-        }
-
-        impl AsDocument<$file> for $plain {
-            fn as_document(&self) -> Cow<'_, $file> {
-                Cow::Owned(self.clone().into())
-            }
-        }
-
         impl From<$plain> for AnyDocument {
             fn from(document: $plain) -> Self {
                 <$file>::from(document).into()

@@ -13,7 +13,6 @@ mod conversions;
 mod empty_values;
 mod error_hints;
 mod file;
-mod forms;
 mod from_text;
 mod gateway_file;
 pub(crate) mod masked_secrets;
@@ -39,7 +38,6 @@ use crate::problem::problems_to_input_error;
 pub(crate) use self::empty_values::empty_value_errors;
 pub use self::error_hints::ForeignFile;
 pub use self::file::{ClusterDocument, DocumentRef};
-pub use self::forms::AsDocument;
 pub use self::gateway_file::GatewayDocument;
 pub use self::referenced_files::decode;
 

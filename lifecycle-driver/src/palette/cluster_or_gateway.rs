@@ -13,7 +13,7 @@ use super::commands::update::start_apply;
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::preflight_gateway;
 use super::gateway::preview::assess_gateway;
-use crate::document::{AsDocument, GatewayDocument};
+use crate::document::GatewayDocument;
 use crate::gate::Assessment;
 use crate::{AppliedCluster, ClusterPreview, DocumentRef, Operation, Preflight};
 
@@ -63,40 +63,32 @@ fn preview_cluster(
 }
 
 macro_rules! gateway_references {
-    ($($reference:ty),*) => {$(
+    ($form:ty: $($reference:ty),*) => {$(
         impl<'a> ClusterOrGateway<'a> for $reference {
             type Applied = InstalledGateway;
 
             fn check_with(self, driver: &Driver) -> BoxFuture<'a, Preflight> {
-                let (driver, file) = (driver.clone(), to_gateway(&self));
+                let (driver, file) = (driver.clone(), GatewayDocument::from(<$form>::clone(&self)));
                 Box::pin(async move { driver.check_gateway(&file, &file.positions).await })
             }
 
             fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-                let (driver, file) = (driver.clone(), to_gateway(&self));
+                let (driver, file) = (driver.clone(), GatewayDocument::from(<$form>::clone(&self)));
                 Box::pin(async move { Ok(driver.assess_gateway(&file, &file.positions).await?.preview) })
             }
 
             fn apply_with(self, driver: &Driver) -> Operation<InstalledGateway> {
-                let file = to_gateway(&self);
+                let file = GatewayDocument::from(<$form>::clone(&self));
                 driver.apply_gateway(&file, &file.positions)
             }
         }
     )*};
 }
 
+gateway_references!(GatewayDocument: &'a GatewayDocument, &'a mut GatewayDocument, &'a Arc<GatewayDocument>);
 gateway_references!(
-    &'a GatewayDocument,
-    &'a mut GatewayDocument,
-    &'a Arc<GatewayDocument>,
-    &'a spec::GatewayDocument,
-    &'a mut spec::GatewayDocument,
-    &'a Arc<spec::GatewayDocument>
+    spec::GatewayDocument: &'a spec::GatewayDocument, &'a mut spec::GatewayDocument, &'a Arc<spec::GatewayDocument>
 );
-
-fn to_gateway(document: &dyn AsDocument<GatewayDocument>) -> GatewayDocument {
-    document.as_document().into_owned()
-}
 
 impl Driver {
     pub(crate) fn assess_cluster<'a>(

@@ -73,7 +73,7 @@ use crate::deletion::DeletionPreview;
 use crate::driver_methods::run_setters;
 use crate::gate::Assessment;
 use crate::reconcile::Supervisor;
-use crate::{AsDocument, ObservedNode, Operation, Preflight, Problem, Status};
+use crate::{ObservedNode, Operation, Preflight, Problem, Status};
 
 /// Manages machine pools in one MAAS region, without Palette.
 ///
@@ -173,11 +173,8 @@ impl PoolDriver {
     /// Checks whether [`apply`](Self::apply) could apply a document, and reports all problems. Changes nothing.
     ///
     /// It never fails: errors are reported as failed checks.
-    pub fn check<'a>(
-        &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(async { check_document(&self.context, &file.as_document()).await })
+    pub fn check<'a>(&'a self, file: &'a PoolsDocument) -> BoxFuture<'a, Preflight> {
+        Box::pin(check_document(&self.context, file))
     }
 
     /// Returns the plan that [`apply`](Self::apply) would run. Changes nothing.
@@ -186,9 +183,9 @@ impl PoolDriver {
     /// Errors of the MAAS client. Problems that prevent the plan are listed in [`PoolsPreview::blockers`].
     pub fn preview<'a>(
         &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
+        file: &'a PoolsDocument,
     ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-        Box::pin(async { preview_apply(&self.context, &file.as_document()).await })
+        Box::pin(preview_apply(&self.context, file))
     }
 
     /// Allocates and deploys the machines that a document describes, replaces outdated machines and releases surplus
@@ -196,9 +193,9 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
-    pub fn apply(&self, file: &dyn AsDocument<PoolsDocument>) -> Operation<AppliedPools> {
+    pub fn apply(&self, file: &PoolsDocument) -> Operation<AppliedPools> {
         let ctx = self.context.clone();
-        let file = file.as_document().into_owned();
+        let file = file.clone();
         let supervisor = ctx.supervise(Command::ApplyPools, &file.document.name);
         Operation::start(supervisor, |report| async move {
             run_apply(&ctx, &file, &Purpose::Apply, &report).await
@@ -253,9 +250,9 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
-    pub fn destroy(&self, file: &dyn AsDocument<PoolsDocument>) -> Operation<ReleasedPools> {
+    pub fn destroy(&self, file: &PoolsDocument) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
-        let file = file.as_document().into_owned();
+        let file = file.clone();
         let supervisor = ctx.supervise(Command::DeletePools, &file.document.name);
         Operation::start_keeping_warnings(supervisor, |report| async move {
             release_pool_machines(&ctx, &file, &report).await
@@ -345,14 +342,12 @@ impl PoolDriver {
     /// MAAS client. Problems with the machines are listed in [`AdoptionPreview::blockers`].
     pub fn preview_adopt<'a>(
         &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
+        file: &'a PoolsDocument,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptionPreview, Error>> {
         Box::pin(async {
             let ctx = &self.context.with_required_search();
-            Ok(plan_adoption(ctx, &file.as_document(), options)
-                .await?
-                .preview)
+            Ok(plan_adoption(ctx, file, options).await?.preview)
         })
     }
 
@@ -364,10 +359,10 @@ impl PoolDriver {
     /// The errors and blockers of [`preview_adopt`](Self::preview_adopt), before anything is written.
     pub fn adopt<'a>(
         &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
+        file: &'a PoolsDocument,
         options: &'a AdoptOptions,
     ) -> BoxFuture<'a, Result<AdoptedMachines, Error>> {
-        Box::pin(async { adopt_machines(&self.context, &file.as_document(), options).await })
+        Box::pin(adopt_machines(&self.context, file, options))
     }
 
     /// Returns the plan for [`disown`](Self::disown). Changes nothing.
@@ -499,7 +494,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_service`].
     pub fn preview_service<'a>(
         &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
+        file: &'a PoolsDocument,
         options: &'a ServiceOptions,
     ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_service(options).await })
@@ -511,7 +506,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::service`].
     pub fn service(
         &self,
-        file: &dyn AsDocument<PoolsDocument>,
+        file: &PoolsDocument,
         options: &ServiceOptions,
     ) -> Operation<ServicedPools> {
         self.service_targets(file).service(options)
@@ -522,11 +517,8 @@ impl PoolDriver {
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, or the error of a failed request.
-    pub async fn status_with_checks(
-        &self,
-        file: &dyn AsDocument<PoolsDocument>,
-    ) -> Result<Status, Error> {
-        let (ctx, file) = (&self.context.for_command(), &*file.as_document());
+    pub async fn status_with_checks(&self, file: &PoolsDocument) -> Result<Status, Error> {
+        let ctx = &self.context.for_command();
         check_pools_exist(ctx, &file.document.name).await?;
         Box::pin(read_checked_status(ctx, file)).await
     }
@@ -537,7 +529,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::preview_repair`].
     pub fn preview_repair<'a>(
         &'a self,
-        file: &'a dyn AsDocument<PoolsDocument>,
+        file: &'a PoolsDocument,
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move { self.service_targets(file).preview_repair(options).await })
@@ -549,7 +541,7 @@ impl PoolDriver {
     /// Errors of [`ServiceTargets::repair`].
     pub fn repair(
         &self,
-        file: &dyn AsDocument<PoolsDocument>,
+        file: &PoolsDocument,
         options: &RepairOptions,
     ) -> Operation<RepairedMachines> {
         self.service_targets(file).repair(options)
@@ -567,8 +559,8 @@ impl PoolDriver {
         Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
     }
 
-    pub(crate) fn service_targets(&self, file: &dyn AsDocument<PoolsDocument>) -> ServiceTargets {
-        ServiceTargets::for_pools(&self.context, &file.as_document())
+    pub(crate) fn service_targets(&self, file: &PoolsDocument) -> ServiceTargets {
+        ServiceTargets::for_pools(&self.context, file)
     }
 
     pub(crate) fn forward_hooks(

@@ -9,15 +9,12 @@ use super::describe::export_profile;
 use super::plan::{check_profile, plan_profile};
 use super::{AppliedProfile, DeletedProfile, ProfileDocument, ProfilePreview, ProfileSelector};
 use crate::gate::Assessment;
-use crate::{AsDocument, DeletionPreview, Driver, Operation, Preflight};
+use crate::{DeletionPreview, Driver, Operation, Preflight};
 
 impl Driver {
     /// Checks every prerequisite of [`Driver::apply_profile`] and reports all findings together. Changes nothing.
-    pub fn check_profile<'a>(
-        &'a self,
-        profile: &'a dyn AsDocument<ProfileDocument>,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(async { check_profile(&self.context, &profile.as_document()).await })
+    pub fn check_profile<'a>(&'a self, profile: &'a ProfileDocument) -> BoxFuture<'a, Preflight> {
+        Box::pin(check_profile(&self.context, profile))
     }
 
     /// Returns the plan for [`Driver::apply_profile`], without changing anything.
@@ -27,20 +24,17 @@ impl Driver {
     /// client. Other problems are in [`ProfilePreview::blockers`].
     pub fn preview_profile<'a>(
         &'a self,
-        profile: &'a dyn AsDocument<ProfileDocument>,
+        profile: &'a ProfileDocument,
     ) -> BoxFuture<'a, Result<ProfilePreview, Error>> {
-        Box::pin(async { Ok(self.assess_profile(&profile.as_document()).await?.preview) })
+        Box::pin(async { Ok(self.assess_profile(profile).await?.preview) })
     }
 
     /// Creates or edits one version of a cluster profile, and publishes it. Repeat the call to resume an interrupted run.
     ///
     /// # Errors
     /// The blockers of [`Driver::preview_profile`], such as an edit to a version that clusters use, and its errors.
-    pub fn apply_profile(
-        &self,
-        profile: &dyn AsDocument<ProfileDocument>,
-    ) -> Operation<AppliedProfile> {
-        start_profile_apply(&self.context, &profile.as_document())
+    pub fn apply_profile(&self, profile: &ProfileDocument) -> Operation<AppliedProfile> {
+        start_profile_apply(&self.context, profile)
     }
 
     pub(crate) fn assess_profile<'a>(

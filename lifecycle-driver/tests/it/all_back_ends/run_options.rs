@@ -129,13 +129,16 @@ async fn methods_take_every_form_of_their_document() {
     let profile = Arc::new(text.parse::<ProfileDocument>().unwrap());
     let expected = driver.preview_profile(&profile).await.unwrap();
     assert_eq!(
-        driver.preview_profile(&profile.document).await.unwrap(),
+        driver
+            .preview_profile(&profile.document.clone().into())
+            .await
+            .unwrap(),
         expected
     );
 
     let text = "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy}]}";
     let pools = Arc::new(text.parse::<PoolsDocument>().unwrap());
     let driver = PoolDriver::new(maas_client(&lab.testbed));
-    driver.apply(&pools.document).await.unwrap();
+    driver.apply(&pools.document.clone().into()).await.unwrap();
     assert!(!driver.preview(&pools).await.unwrap().has_changes());
 }

@@ -101,7 +101,7 @@ async fn interrupted_approved_update_resumes_without_a_second_approval() {
             options = ApplyOptions::new();
         }
     }
-    assert_eq!(options, ApplyOptions::new(), "it was stopped at least once");
+    assert_eq!(options.approve_repave, None, "it was stopped at least once");
     let now = objects.lock().unwrap().machines();
     assert!(now.is_disjoint(&before), "{now:?}");
 

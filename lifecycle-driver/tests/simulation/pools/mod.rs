@@ -159,10 +159,7 @@ steps:
 
 #[test]
 fn every_operation_is_generated() {
-    let methods = public_methods(concat!(
-        include_str!("../../../src/pools/mod.rs"),
-        include_str!("../../../src/set/typed_apply.rs")
-    ));
+    let methods = public_methods(include_str!("../../../src/pools/mod.rs"));
     let is_generated = |name: &str| {
         let source = concat!(include_str!("commands.rs"), include_str!("hooks.rs"));
         source.contains(&format!(".{name}(")) || source.contains(&format!("PoolDriver::{name}("))

@@ -30,11 +30,11 @@ impl Method {
         for argument in call.arguments {
             match argument.kind {
                 Type::Record(record) if record().input.is_some() => {
-                    method.add_options(package, call, record())?
+                    method.add_options(package, call, record())?;
                 }
                 Type::Wait => method.waits = true,
                 Type::Json | Type::Map(_) if argument.name == "fields" => {
-                    method.takes_fields = true
+                    method.takes_fields = true;
                 }
                 _ => method.add_positional(package, argument)?,
             }

@@ -27,11 +27,64 @@ pub(super) struct Parameter {
 }
 
 impl<'a> Package<'a> {
-    pub(super) fn new(file: &'static str) -> Self {
+    pub(super) fn new(client: &'a Client, info: &'a PackageInfo) -> Self {
+        let mut dicts = BTreeSet::new();
+        let calls = client.classes.values().flat_map(|class| &class.calls);
+        let mut open: Vec<Type> = calls
+            .flat_map(|call| clients::flattened_arguments(call))
+            .map(|field| field.kind)
+            .collect();
+        while let Some(kind) = open.pop() {
+            match kind {
+                Type::Optional(inner)
+                | Type::Patch(inner)
+                | Type::List(inner)
+                | Type::Map(inner) => open.push(*inner),
+                Type::Record(record) => {
+                    let record = record();
+                    if record.input.is_some() && dicts.insert(record.name) {
+                        open.extend(record.fields.iter().map(|field| field.kind));
+                    }
+                }
+                _ => {}
+            }
+        }
+
+        let mut files = BTreeMap::new();
+        for choices in client.choices.values() {
+            let file = clients::file_for_module(choices.module);
+            files.insert(choices.name.to_owned(), file);
+            if let Some([_, constants]) = ENUM_CONSTANT_CLASSES
+                .iter()
+                .find(|[of, _]| *of == choices.name)
+            {
+                files.insert((*constants).to_owned(), file);
+            }
+            if has_distinct_api_names(choices) {
+                files.insert(format!("{}Name", choices.name), file);
+            }
+        }
+
+        for record in client.records.values() {
+            if record.input.is_none() || dicts.contains(record.name) {
+                files.insert(
+                    record.name.to_owned(),
+                    clients::file_for_module(record.module),
+                );
+            }
+        }
+
+        for (name, class) in &client.classes {
+            for is_async in [false, true] {
+                files.insert(class_name(name, is_async), defining_module(class));
+            }
+        }
+
         Self {
-            file,
-            body: String::new(),
-            types: String::new(),
+            client,
+            info,
+            dicts,
+            files,
         }
     }
 
