@@ -9,12 +9,13 @@ import {
 import { invalidInput } from './error.js';
 import type {
   DocumentKind, GatewayDocument as GatewayFields, PoolsDocument as PoolsFields, Problem,
-  ProfileDocument as ProfileFields, SavedPlan,
+  ProfileDocument as ProfileFields, SavedPlan, SetCheck,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync } from './native.js';
 import type { OperationOptions } from './operation-options.js';
 import { knownOptions } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
+import { inWordsToo } from './words.js';
 
 /** A document of any kind. */
 export type AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument;
@@ -123,6 +124,12 @@ export class DocumentSet implements Iterable<AnyDocument> {
     const set = new DocumentSet([...documents, ...list.filter((source): source is DocumentInput => !isPath(source))]);
     unusedPatterns.set(set, read.unused_patterns);
     return set;
+  }
+
+  /** Validates each document and the files that it names. Needs no server, credential or secret. */
+  checkOffline(): SetCheck {
+    const request = stringify({ documents: this.documents.map(written) });
+    return inWordsToo('SetCheck', open(lifecycle('check_offline', [request])) as SetCheck);
   }
 
   /** Returns the documents, in the order in which they are applied. */

@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use crate::Options;
 use crate::names::{
     CLUSTER_LABEL, CONTROL_PLANE_API_VERSION, CORE_API_VERSION, INFRASTRUCTURE_API_VERSION,
-    TAGS_ANNOTATION, build_object, build_object_reference, object_without_empty_fields,
+    PROTECTION_ANNOTATION, TAGS_ANNOTATION, build_object, build_object_reference,
+    object_without_empty_fields,
 };
 use crate::pools::control_plane_name;
 
@@ -72,6 +73,10 @@ pub(crate) fn build_cluster_object(document: &ClusterDocument, options: &Options
         .filter(|text| !text.is_empty());
     let annotations = object_without_empty_fields([
         (DESCRIPTION_ANNOTATION, description.map(|text| json!(text))),
+        (
+            PROTECTION_ANNOTATION,
+            document.deletion_protection.then(|| json!("true")),
+        ),
         (
             TAGS_ANNOTATION,
             (!document.tags.is_empty()).then(|| json!(json!(document.tags).to_string())),

@@ -55,7 +55,8 @@ pub use addons::addon_set_name;
 pub use field_map::name_in_document;
 pub use image::kubernetes_of_image;
 pub use names::{
-    APPROVED_ANNOTATION, CLUSTER_LABEL, IGNORED_ANNOTATION, POOL_LABEL, TAGS_ANNOTATION,
+    APPROVED_ANNOTATION, CLUSTER_LABEL, IGNORED_ANNOTATION, POOL_LABEL, PROTECTION_ANNOTATION,
+    TAGS_ANNOTATION,
 };
 pub use read::{Described, document};
 pub use unsupported::check_endpoint_name;

@@ -12,6 +12,8 @@ pub const CLUSTER_LABEL: &str = "palette-maas/cluster";
 pub const POOL_LABEL: &str = "palette-maas/pool";
 /// Annotation key on a Cluster that stores the document's `tags`.
 pub const TAGS_ANNOTATION: &str = "palette-maas/tags";
+/// Annotation key on a Cluster that has `deletion_protection`.
+pub const PROTECTION_ANNOTATION: &str = "palette-maas/deletion-protection";
 /// Annotation key on a Cluster that records which node replacement was approved, while that change is in progress.
 pub const APPROVED_ANNOTATION: &str = "palette-maas/approved";
 /// The annotation in which the driver records, as digests, the values of a document that Cluster API ignores.

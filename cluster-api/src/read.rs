@@ -11,7 +11,7 @@ use crate::adopted::{AdoptedObject, matching_key};
 use crate::cluster::DESCRIPTION_ANNOTATION;
 use crate::differences::{report_unsupported_fields, unsupported_object_finding};
 use crate::kubeadm::{CONTROL_PLANE_TAINT, DEFAULT_USER, NODE_CIDR_MASK_ARG, NODE_LABELS_ARG};
-use crate::names::{POOL_LABEL, TAGS_ANNOTATION};
+use crate::names::{POOL_LABEL, PROTECTION_ANNOTATION, TAGS_ANNOTATION};
 use crate::objects::{
     check_api_versions, check_unsubstituted_variables, display_name, find_object, flatten_lists,
     kind_of, name_of, string_at,
@@ -257,6 +257,7 @@ impl<'v> ClusterObjects<'v> {
             string_at(user, "/name") == Some(DEFAULT_USER)
                 || user.get("sshAuthorizedKeys").is_some()
         });
+        let protection = string_at(self.cluster, &annotation_pointer(PROTECTION_ANNOTATION));
         let tags = string_at(self.cluster, &annotation_pointer(TAGS_ANNOTATION));
         let tags = tags.and_then(|tags| serde_json::from_str::<Value>(tags).ok());
 
@@ -271,6 +272,10 @@ impl<'v> ClusterObjects<'v> {
                     .cloned(),
             ),
             ("tags", tags),
+            (
+                "deletion_protection",
+                (protection == Some("true")).then(|| json!(true)),
+            ),
             (
                 "domain",
                 self.infrastructure.pointer("/spec/dnsDomain").cloned(),

@@ -468,6 +468,13 @@ fn check_labels(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
 
 /// Checks the settings that Palette's agent applies to a running cluster.
 fn check_cluster_settings(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+    if document.project.is_some() {
+        findings.push(ignored_field_warning(
+            "/project",
+            "`project` is ignored: only Palette has projects",
+            "remove `project`",
+        ));
+    }
     if document.time_zone.is_some() {
         findings.push(ignored_field_warning(
             "/time_zone",

@@ -12,6 +12,7 @@ use tokio::sync::watch;
 
 use crate::args::GlobalArgs;
 use crate::context::api_clients::{ApiConfig, SelectedProject};
+use crate::context::server_options::DocumentProjects;
 use crate::metrics::{self, Metrics};
 use crate::output::{Output, describe_writes};
 
@@ -37,6 +38,7 @@ pub(crate) struct Invocation {
     pub(crate) output: Output,
     pub(crate) global_args: GlobalArgs,
     pub(crate) project: SelectedProject,
+    pub(crate) document_projects: DocumentProjects,
     /// The command that starts this CLI.
     pub(crate) self_command: Vec<OsString>,
     /// The arguments as they were typed, without the program.
@@ -64,6 +66,7 @@ impl Invocation {
                     .clone()
                     .map_or_else(OnceLock::new, OnceLock::from),
             ),
+            document_projects: DocumentProjects::default(),
             global_args,
             self_command,
             arguments: Vec::new(),

@@ -108,6 +108,7 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         .with_arguments(typed.get(1..).unwrap_or_default());
     servers.profile.clone_from(&invocation.global_args.profile);
     servers.project = invocation.project.clone();
+    servers.document_projects = invocation.document_projects.clone();
     servers.without_maas = invocation.global_args.without_maas;
     servers.in_tenant = invocation.global_args.in_tenant;
     let call_options = call

@@ -125,6 +125,15 @@ impl DeletionPreview {
 
 display_as_plan!(DeletionPreview);
 
+/// The error code of deleting a cluster or gateway that has `deletion_protection`.
+pub const DELETION_PROTECTED: &str = "E_DELETION_PROTECTED";
+
+pub(crate) fn protection_error(kind: ResourceKind, name: &str) -> Error {
+    let message = format!("cannot delete {kind} \"{name}\": it has `deletion_protection`");
+    Error::refused(DELETION_PROTECTED, message)
+        .with_hint("remove `deletion_protection` from its document, and apply the document first")
+}
+
 /// A user who cannot read the setting can still delete.
 async fn add_region_erasure(proposal: &mut Proposal, maas: Option<&maas_client::Client>) {
     let setting = match maas {

@@ -65,6 +65,7 @@ mod with_options;
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
 pub use any::offline_preview::OfflinePreview;
+pub use deletion::DELETION_PROTECTED;
 pub use deletion::{DeletedCluster, DeletionPreview, LEFTOVERS, Leftover};
 pub use document::{ClusterDocument, DocumentRef, GatewayDocument};
 pub use gate::protections::IN_MAINTENANCE;
@@ -87,11 +88,11 @@ pub use plan::line::{Line, LineKind};
 pub use plan::loss_limit::TOO_MANY_LOST;
 pub use plan::operation_plan::{AffectedResource, PLAN_CHANGED, Purpose};
 pub use plan::preview::{APPROVAL_NEEDED, AppliedCluster, ClusterPreview, Unfinished};
-#[doc(hidden)]
-pub use plan::render::PlanView;
 pub use plan::saved_plan::SavedPlan;
 #[doc(hidden)]
 pub use plan::steps::timed_steps;
+#[doc(hidden)]
+pub use plan::{data::PlanData, render::PlanView};
 pub use pools::{PoolDriver, PoolsDocument};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem, refusal_to_error};
@@ -114,7 +115,7 @@ pub use set::{
 };
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{
-    ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
+    NodeFault, ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
 };
 #[doc(hidden)]
 pub use warning_codes::{MAAS_UNCHECKED, WARNING_CODES};

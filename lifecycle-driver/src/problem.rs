@@ -411,7 +411,15 @@ pub(crate) fn problems_to_error(problems: &[Problem]) -> Error {
 }
 
 /// Combines the problems in a file into one `INVALID_INPUT` error, with one line for each in its message.
-pub(crate) fn problems_to_input_error(problems: &[Problem]) -> Error {
+pub(crate) fn problems_to_input_error(all: &[Problem]) -> Error {
+    let (shown, others) = all.split_at(all.len().min(MAX_SHOWN_ERRORS));
+    let rest = (!others.is_empty()).then(|| {
+        Problem::error(
+            Code::Limit.as_str(),
+            describe_unshown(others.len(), "problem"),
+        )
+    });
+    let problems = [shown, rest.as_slice()].concat();
     let lines = problems
         .iter()
         .map(|problem| match (&*problem.file, problem.position) {
@@ -428,7 +436,15 @@ pub(crate) fn problems_to_input_error(problems: &[Problem]) -> Error {
     Error::invalid_input("")
         .with_lines(lines)
         .with_reports(reports)
-        .with_details(json!({ "problems": problems }))
+        .with_details(json!({ "problems": all }))
+}
+
+/// The number of problems of a document, and of invalid documents, that a message shows. The details list all.
+pub(crate) const MAX_SHOWN_ERRORS: usize = 20;
+
+pub(crate) fn describe_unshown(count: usize, noun: &str) -> String {
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{count} more {noun}{plural} not shown; the limit is {MAX_SHOWN_ERRORS}")
 }
 
 pub(crate) fn plan_blocking_problems(plan: &Plan) -> Vec<Problem> {

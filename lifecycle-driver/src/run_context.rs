@@ -13,6 +13,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Supervisor;
 
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent settings")]
 pub(crate) struct RunContext {
     pub(crate) clock: Clock,
     pub(crate) policy: Policy,
@@ -24,6 +25,8 @@ pub(crate) struct RunContext {
     /// Whether the findings of Palette's validation routes are only warnings.
     pub(crate) ignores_validation: bool,
     pub(crate) ignores_windows: bool,
+    /// Whether an unset secret is only a warning, because the caller wants a plan and will start nothing.
+    pub(crate) assumes_secrets: bool,
     /// Whether `describe` exports credentials.
     pub(crate) shows_secrets: bool,
     /// The kubeconfig of the temporary cluster that registers a new gateway.
@@ -50,6 +53,7 @@ impl RunContext {
             consent: Consent::NONE,
             ignores_validation: false,
             ignores_windows: false,
+            assumes_secrets: false,
             shows_secrets: false,
             bootstrap_kubeconfig: None,
             gateway_manifest: None,

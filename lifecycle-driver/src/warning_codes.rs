@@ -7,6 +7,7 @@ pub(crate) const CONCURRENT_CHANGE: &str = "W_CONCURRENT_CHANGE";
 pub(crate) const LAST_WORKING_NODE: &str = "W_LAST_WORKING_NODE";
 #[doc(hidden)]
 pub const MAAS_UNCHECKED: &str = "W_MAAS_UNCHECKED";
+pub(crate) const NAME_IN_OTHER_PROJECT: &str = "W_NAME_IN_OTHER_PROJECT";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
 pub(crate) const NOT_KEPT_OUT: &str = "W_NOT_KEPT_OUT";
 pub(crate) const NOT_MANAGED: &str = "W_NOT_MANAGED";
@@ -26,6 +27,7 @@ pub const WARNING_CODES: &[&str] = &[
     CONCURRENT_CHANGE,
     LAST_WORKING_NODE,
     MAAS_UNCHECKED,
+    NAME_IN_OTHER_PROJECT,
     NODE_NOT_READY,
     NOT_KEPT_OUT,
     NOT_MANAGED,

@@ -9,9 +9,10 @@ from typing import Any, cast, overload
 
 from . import _native, errors
 from ._calls import checked
+from ._data import given
 from ._documents import ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument, _Document, _written
 from ._warning import warn
-from .lifecycle_types import SetPreview
+from .lifecycle_types import SetCheck, SetPreview
 
 AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument
 
@@ -103,6 +104,10 @@ class DocumentSet(Sequence[AnyDocument]):
         result = cls(documents + [source for source in flattened if isinstance(source, Mapping)])
         result._unused_patterns = read["unused_patterns"]
         return result
+
+    def check_offline(self) -> SetCheck:
+        """Validates each document and the files that it names. Needs no server, credential or secret."""
+        return given(SetCheck, _call("check_offline", documents=[_written(document) for document in self]))
 
     @overload
     def __getitem__(self, index: int) -> AnyDocument: ...

@@ -7,7 +7,7 @@ use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use lifecycle_driver::ffi::run_cancellable;
 use lifecycle_driver::stepwise::{
-    PlanFile, SetMember, Versions, estimate_offline, plan_members, preview_versions,
+    PlanFile, SetMember, Versions, check_offline, estimate_offline, plan_members, preview_versions,
 };
 use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
@@ -24,12 +24,15 @@ use crate::output::document_results::{self, DocumentResult, is_human_readable_fo
 use crate::output::format::Format;
 use crate::output::html_report::{Section, Timeline, render_page, schedule_sections};
 use crate::output::plan_text::Layout;
-use crate::output::plans::{print_plans_with_estimate, shows_all};
+use crate::output::plans::{print_failure_comment, print_plans, shows_all};
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     files: DocumentArgs,
+    /// Only validate the documents and the files that they name; needs no credentials or secrets
+    #[arg(long, conflicts_with_all = ["allow", "backend", "management", "context", "namespace", "bootstrap_kubeconfig"])]
+    offline: bool,
     #[command(flatten)]
     allow: AllowArgs,
     #[command(flatten)]
@@ -115,9 +118,13 @@ pub(crate) async fn run_preflight_checks(
         documents.iter().map(Some),
     )?;
 
-    let checks = invocation
-        .run_preflights(backend, &arguments.bootstrap, &arguments.allow, &documents)
-        .await;
+    let checks = if arguments.offline {
+        documents.iter().map(check_offline).map(Ok).collect()
+    } else {
+        invocation
+            .run_preflights(backend, &arguments.bootstrap, &arguments.allow, &documents)
+            .await
+    };
     let mut is_ok = true;
     let mut found = Vec::new();
     for (document, checked) in documents.iter().zip(checks) {
@@ -134,17 +141,29 @@ pub(crate) async fn run_preflight_checks(
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
         found.push(DocumentResult::new(document, checked));
     }
-    document_results::print_results(invocation, found, u8::from(!is_ok))
+    document_results::print_results(invocation, found, arguments.files.shape(), u8::from(!is_ok))
 }
 
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: PlanArguments,
 ) -> Result<(), ExitReason> {
-    if let Some(from) = &arguments.from {
-        return plan_offline(invocation, from, &arguments).await;
+    let planned = match &arguments.from {
+        Some(from) => plan_offline(invocation, from, &arguments).await,
+        None => plan_online(invocation, &arguments).await,
+    };
+    if let (Err(ExitReason::Failed(error)), Some(Format::Markdown)) =
+        (&planned, invocation.output.format)
+    {
+        let paths = arguments.files.paths();
+        let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
+        // The command fails with the original error, even if its output is closed.
+        print_failure_comment(invocation, &paths.join(" "), error).ok();
     }
+    planned
+}
 
+async fn plan_online(invocation: &Invocation, arguments: &PlanArguments) -> Result<(), ExitReason> {
     let out = arguments
         .out
         .as_deref()
@@ -167,7 +186,7 @@ pub(crate) async fn run(
         .ignore_windows(arguments.ignore_windows)
         .prune(arguments.prune)
         .allow(arguments.allow.risks());
-    let limited = |driver: AnyDriver| driver.with_defaults(&options);
+    let limited = |driver: AnyDriver| driver.with_defaults(&options).assuming_secrets();
     let members = invocation
         .create_set_members(backend, documents, limited)
         .await?;
@@ -220,7 +239,14 @@ pub(crate) async fn run(
                 code,
             )
         }
-        _ => print_plans_with_estimate(invocation, planned, &views, estimate.as_ref(), code),
+        _ => print_plans(
+            invocation,
+            planned,
+            &views,
+            estimate.as_ref(),
+            arguments.files.shape(),
+            code,
+        ),
     }
 }
 
@@ -284,11 +310,12 @@ async fn plan_offline(
         planned.push(DocumentResult::new(document, preview));
     }
 
-    print_plans_with_estimate(
+    print_plans(
         invocation,
         planned,
         &views,
         estimate.as_ref(),
+        arguments.files.shape(),
         exit_code(is_feasible, arguments.detailed_exitcode && has_work),
     )
 }

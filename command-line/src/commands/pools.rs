@@ -18,7 +18,6 @@ use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
 use crate::output::document_results::is_human_readable_format;
-use crate::output::node_table::UPDATE_SUSPENDED;
 use crate::output::progress::describe_leftover_resources;
 use crate::output::progress::run_with_progress_and_event_callback;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
@@ -254,7 +253,10 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
         let suspended = snapshot
             .conditions
             .iter()
-            .any(|condition| condition.name == UPDATE_SUSPENDED && condition.reason == pool)
+            .any(|condition| {
+                condition.name == lifecycle_driver::Status::UPDATE_SUSPENDED
+                    && condition.reason == pool
+            })
             .then(|| "update suspended".to_owned());
         let state = paused
             .into_iter()

@@ -20,7 +20,7 @@ use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::format::Format;
-use crate::output::node_table::NodeTable;
+use crate::output::node_table;
 use crate::output::watch::{
     WatchLine, print_events_until_stdout_closes, watch_list_until_stdout_closes,
 };
@@ -83,16 +83,17 @@ pub(crate) async fn run(
         return print_events_until_stdout_closes(invocation, events, detail).await;
     }
 
-    let nodes = NodeTable::new(&driver, &name, &snapshot);
     match invocation.output.format {
         None | Some(Format::Table | Format::Wide) => {
-            let text = nodes.render(&invocation.output.output_args)?;
+            let text = node_table::render(&snapshot, &invocation.output.output_args)?;
             invocation.output.print_report(&text)
         }
         Some(format) if format.includes_all_fields() => {
             invocation.output.print_serialized(format, &snapshot)
         }
-        Some(_) => invocation.output.print_table(nodes.columns, nodes.rows),
+        Some(_) => invocation
+            .output
+            .print_table(&node_table::column_specs(&snapshot), snapshot.rows()),
     }
 }
 

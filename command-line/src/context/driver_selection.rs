@@ -186,13 +186,35 @@ impl Invocation {
             ManagedBy::Engine => AnyDriver::Pools(Box::new(for_one_command(&PoolDriver::new(
                 servers.maas_client()?,
             )))),
-            ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.palette_driver()?)),
+            ManagedBy::Palette => self.in_project_of(document, servers.palette_driver()?)?,
             ManagedBy::ClusterApi => {
                 let driver =
                     Driver::cluster_api(backend.management_cluster(), servers.maas_client()?)?;
                 AnyDriver::ClusterApi(Box::new(driver))
             }
         })
+    }
+
+    fn in_project_of(
+        &self,
+        document: Option<&AnyDocument>,
+        driver: Driver,
+    ) -> Result<AnyDriver, Error> {
+        let project = document.and_then(AnyDocument::project);
+        if let (Some(document), Some(named), Some(given)) =
+            (document, project, &self.global_args.project)
+            && named != given
+        {
+            let message =
+                format!("`--project {given}` conflicts with the document's project \"{named}\"");
+            return Err(Error::invalid_input(message)
+                .with_evidence("document", document.heading())
+                .with_hint("remove `--project`, or change `project` in the document"));
+        }
+        if document.is_some() {
+            self.document_projects.add(project);
+        }
+        Ok(AnyDriver::from(driver).in_project(project))
     }
 
     /// Creates the driver for an existing resource. For a gateway, it uses the Palette that the document names.
@@ -234,7 +256,7 @@ impl Invocation {
             // The preflight check reports the missing key.
             driver
         };
-        Ok(AnyDriver::Clusters(Box::new(driver)))
+        self.in_project_of(Some(document), driver)
     }
 
     /// Runs `call` with the driver of a document or a name, and returns the driver and the result. A name is tried as a

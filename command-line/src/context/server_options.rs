@@ -1,6 +1,9 @@
 //! The options that select a command's servers. Every command that it prints repeats them, and so reaches the same
 //! MAAS region, Palette project and management cluster.
 
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, PoisonError};
+
 use clap::ArgMatches;
 use sdk_transport::suggestion::shell_words;
 
@@ -15,11 +18,33 @@ const BACKEND_OPTIONS: [(&str, Option<&str>); 4] = [
     ("namespace", Some("namespace")),
 ];
 
+/// The projects that the Palette documents of a command name. Clones share them.
+#[derive(Clone, Default)]
+pub(crate) struct DocumentProjects(Arc<Mutex<BTreeSet<Option<String>>>>);
+
+impl DocumentProjects {
+    pub(crate) fn add(&self, project: Option<&str>) {
+        let mut projects = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        projects.insert(project.map(str::to_owned));
+    }
+
+    /// Returns the project for a printed command. If the documents are in several, the user must fill it in.
+    fn or_selected(&self, selected: Option<&String>) -> Option<String> {
+        let named = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let projects: BTreeSet<_> = named.iter().map(|it| it.as_ref().or(selected)).collect();
+        match projects.len() {
+            0 | 1 => projects.first().copied().unwrap_or(selected).cloned(),
+            _ => Some("PROJECT".to_owned()),
+        }
+    }
+}
+
 /// The values are names and paths, never secrets.
 #[derive(Default)]
 pub(crate) struct ServerOptions {
     pub(crate) profile: Option<String>,
     pub(crate) project: SelectedProject,
+    pub(crate) document_projects: DocumentProjects,
     pub(crate) without_maas: bool,
     pub(crate) in_tenant: bool,
     /// The values of [`BACKEND_OPTIONS`].
@@ -60,11 +85,8 @@ impl ServerOptions {
         let takes_project = help::uses_palette_project(name)
             && !arguments.starts_with(&["palette", "projects"])
             && !in_tenant;
-        let project = if takes_project {
-            self.project.get()
-        } else {
-            None
-        };
+        let project = self.document_projects.or_selected(self.project.get());
+        let project = project.as_ref().filter(|_| takes_project);
         let mut options = vec![("profile", self.profile.as_ref()), ("project", project)];
         if self.backend.iter().any(Option::is_some) && has_backend_options(name) {
             let names = BACKEND_OPTIONS.iter().map(|(name, _)| *name);

@@ -11,6 +11,8 @@ use lifecycle_driver::{DocumentSet, Problem, ReadOptions};
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
 use sdk_transport::{Error, Report};
 
+use crate::output::document_results::Shape;
+
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct DocumentArgs {
     /// Cluster, cluster profile, gateway or machine pool document, or a directory of them (`-` for standard input)
@@ -48,10 +50,18 @@ impl FilenameArgs {
 }
 
 impl DocumentArgs {
+    pub(crate) fn paths(&self) -> Vec<PathBuf> {
+        [&*self.file, &*self.filename_args.filename].concat()
+    }
+
+    pub(crate) fn shape(&self) -> Shape {
+        Shape::of_operands(self.paths())
+    }
+
     /// Reads all documents, and their earlier versions at `from`. One of the two folders may be empty.
     pub(crate) fn read_versions(&self, from: &Path) -> Result<Vec<Versions>, Error> {
         let options = self.filename_args.read_options();
-        let paths = [&*self.file, &*self.filename_args.filename].concat();
+        let paths = self.paths();
         let is_empty = |path: &Path| SetReader::new(options.clone()).is_empty_directory(path);
         let earlier = if is_empty(from) {
             Vec::new()
@@ -73,8 +83,7 @@ impl DocumentArgs {
     /// # Errors
     /// One error that lists the problems of all documents.
     pub(crate) fn read_documents(&self) -> Result<Vec<AnyDocument>, Error> {
-        let paths = [&*self.file, &*self.filename_args.filename].concat();
-        read_sorted_documents(&paths, self.filename_args.read_options())
+        read_sorted_documents(&self.paths(), self.filename_args.read_options())
     }
 }
 

@@ -1,8 +1,9 @@
 //! Prints the results of a command for one or more documents. Several results are printed as a list.
 
 use std::fmt::{Display, Formatter, Result as FormatResult};
+use std::path::Path;
 
-use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::any::{AnyDocument, DocumentKind};
 use lifecycle_driver::{NOT_STARTED, PLAN_CHANGED};
 use sdk_transport::Error;
 use serde::{Serialize, Serializer};
@@ -12,9 +13,29 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::escape_control_chars;
 use crate::output::format::Format;
 
+/// The form of a command's data. It follows from the arguments, so that a script can rely on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Shape {
+    /// One result is printed as it is, and several as a list.
+    OneOrList,
+    List,
+}
+
+impl Shape {
+    /// A directory and several operands give a list.
+    pub(crate) fn of_operands(operands: impl IntoIterator<Item: AsRef<Path>>) -> Self {
+        let mut operands = operands.into_iter();
+        match (operands.next(), operands.next()) {
+            (Some(only), None) if !only.as_ref().is_dir() => Self::OneOrList,
+            _ => Self::List,
+        }
+    }
+}
+
 /// The result of a command for one document.
 pub(crate) struct DocumentResult<T> {
     pub(crate) name: String,
+    pub(crate) kind: Option<DocumentKind>,
     /// Identifies the document when several multi-line results are printed.
     pub(crate) heading: String,
     pub(crate) result: Result<T, Error>,
@@ -24,6 +45,7 @@ impl<T> DocumentResult<T> {
     pub(crate) fn new(document: &AnyDocument, result: Result<T, Error>) -> Self {
         Self {
             name: document.name().to_owned(),
+            kind: Some(document.kind()),
             heading: document.heading(),
             result: result.map_err(|error| error.in_file(&document.file)),
         }
@@ -60,6 +82,9 @@ impl<T: Serialize> Serialize for DocumentResult<T> {
         if value.get("name").is_none() {
             value["name"] = json!(self.name);
         }
+        if let Some(kind) = self.kind.filter(|_| value.get("kind").is_none()) {
+            value["kind"] = json!(kind);
+        }
         value.serialize(serializer)
     }
 }
@@ -82,9 +107,10 @@ impl<T: Display> Display for DocumentResult<T> {
 pub(crate) fn print_results<T: Serialize + Display>(
     invocation: &Invocation,
     mut results: Vec<DocumentResult<T>>,
+    shape: Shape,
     code: u8,
 ) -> Result<(), ExitReason> {
-    if results.len() == 1 {
+    if results.len() == 1 && !prints_list(invocation, shape) {
         let DocumentResult { name, result, .. } = results.remove(0);
         return combine_print_result_with_exit_code(
             invocation.output.print_value(&name, &result?),
@@ -94,6 +120,11 @@ pub(crate) fn print_results<T: Serialize + Display>(
     let has_failed = results.iter().any(|outcome| outcome.result.is_err());
     let written = print_result_list(invocation, &results);
     combine_print_result_with_exit_code(written, if has_failed { 1 } else { code })
+}
+
+/// Whether the output is a list, however many results there are.
+pub(crate) fn prints_list(invocation: &Invocation, shape: Shape) -> bool {
+    shape == Shape::List && matches!(invocation.output.format, Some(Format::Json | Format::Yaml))
 }
 
 /// Applies a nonzero exit code after printing, unless the write failed with an error.

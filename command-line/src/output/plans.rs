@@ -1,15 +1,15 @@
 //! Prints the plans of `plan` and of dry runs in the selected output format.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 
-use lifecycle_driver::any::AnyPreview;
+use lifecycle_driver::any::{AnyPreview, DocumentKind};
 use lifecycle_driver::stepwise::RunEstimate;
-use lifecycle_driver::{MAAS_NEEDED, PlanView};
+use lifecycle_driver::{MAAS_NEEDED, PlanData, PlanView};
 use sdk_transport::Error;
 use serde::Serialize;
 
 use crate::invocation::{ExitReason, Invocation};
-use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
+use crate::output::document_results::{self, DocumentResult, Shape, is_human_readable_format};
 use crate::output::format::Format;
 use crate::output::plan_text::Layout;
 use crate::output::{escape_control_chars, mask_secrets};
@@ -19,28 +19,47 @@ pub(crate) fn shows_all(invocation: &Invocation) -> bool {
     invocation.output.format == Some(Format::Wide)
 }
 
+/// A preview with the fields that every plan has in JSON and YAML.
+#[derive(Serialize)]
+struct WithData<T> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    kind: Option<DocumentKind>,
+    #[serde(flatten)]
+    preview: T,
+    #[serde(flatten)]
+    data: Option<PlanData>,
+}
+
+impl<T: Display> Display for WithData<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.preview.fmt(f)
+    }
+}
+
 /// Prints previews and exits with `code`. `views` has one view for each preview that is not an error.
 pub(crate) fn print_plans<T: Serialize + Display>(
     invocation: &Invocation,
     previews: Vec<DocumentResult<T>>,
     views: &[PlanView],
-    code: u8,
-) -> Result<(), ExitReason> {
-    print_plans_with_estimate(invocation, previews, views, None, code)
-}
-
-/// Like [`print_plans`], for documents that may overlap.
-pub(crate) fn print_plans_with_estimate<T: Serialize + Display>(
-    invocation: &Invocation,
-    previews: Vec<DocumentResult<T>>,
-    views: &[PlanView],
     estimate: Option<&RunEstimate>,
+    shape: Shape,
     code: u8,
 ) -> Result<(), ExitReason> {
     let is_markdown = invocation.output.format == Some(Format::Markdown);
     let is_text = is_human_readable_format(invocation) && !views.is_empty();
     if !is_markdown && !is_text {
-        return document_results::print_results(invocation, previews, code);
+        let mut views = views.iter();
+        let plans = previews.into_iter().map(|entry| DocumentResult {
+            result: entry.result.map(|preview| WithData {
+                preview,
+                kind: entry.kind,
+                data: views.next().map(PlanView::to_data),
+            }),
+            name: entry.name,
+            kind: entry.kind,
+            heading: entry.heading,
+        });
+        return document_results::print_results(invocation, plans.collect(), shape, code);
     }
 
     let totals = PlanView::totals_of_set(views, previews.len() - views.len(), estimate);
@@ -76,10 +95,28 @@ pub(crate) fn print_plan<T: Serialize + Display>(
 ) -> Result<(), ExitReason> {
     let preview = DocumentResult {
         name: view.name.clone(),
+        kind: None,
         heading: String::new(),
         result: Ok(preview),
     };
-    print_plans(invocation, vec![preview], &[view], code)
+    print_plans(
+        invocation,
+        vec![preview],
+        &[view],
+        None,
+        Shape::OneOrList,
+        code,
+    )
+}
+
+/// Prints the comment for an error that prevents every plan, so that a pull request shows it too.
+pub(crate) fn print_failure_comment(
+    invocation: &Invocation,
+    subject: &str,
+    error: &Error,
+) -> Result<(), ExitReason> {
+    let text = PlanView::format_comment(&[Err((subject, error))], &[], mask_secrets);
+    invocation.output.write(text.as_bytes())
 }
 
 /// Ends the command before its prompt if the plan has announced that the run will fail for lack of MAAS.

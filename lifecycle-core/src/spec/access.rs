@@ -176,6 +176,15 @@ fn read_http_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String>
     }
 }
 
+pub(super) fn read_project(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+    let project = String::read(node, path, reader)?;
+    if !project.trim().is_empty() {
+        return Some(project);
+    }
+    let hint = "write the name or UID of a Palette project, or remove the field";
+    reader.report_invalid_value(node, path, "must not be empty", hint)
+}
+
 /// Reads a MAAS URL, which must end in `/MAAS`.
 pub(super) fn read_maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let url = read_http_url(node, path, reader)?;

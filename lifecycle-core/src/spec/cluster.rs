@@ -50,6 +50,10 @@ pub struct ClusterDocument {
     #[serde(default = "default_managed_by", skip_serializing_if = "is_palette")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
     pub managed_by: ManagedBy,
+    /// Name or UID of the Palette project of the cluster. It overrides `PALETTE_PROJECT`, the login profile and
+    /// the project of the driver's client. Default: their project.
+    #[read(with = super::access::read_project)]
+    pub project: Option<String>,
     /// Palette cluster profile to deploy, with optional pack overrides. This field is required when `managed_by` is
     /// `palette`.
     pub cluster_profile: Option<ClusterProfile>,
@@ -113,6 +117,11 @@ pub struct ClusterDocument {
     pub role_bindings: Option<Vec<RoleBindingDocument>>,
     /// Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`.
     pub pause_agent_upgrades: Option<bool>,
+    /// Refuse to delete the cluster, until an `apply` has removed this setting. The protection starts when the creation
+    /// has finished. Default: `false`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
+    pub deletion_protection: bool,
     /// The fields that the document sets to their default value. It is no part of the format.
     #[serde(skip)]
     pub written_defaults: WrittenDefaults,

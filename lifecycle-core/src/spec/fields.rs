@@ -241,6 +241,13 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     field_row("/managed_by", NEEDS_NEW_CLUSTER, REPLACES_NOTHING)
         .on_cluster_api(IDENTIFIES_CLUSTER),
     field_row(
+        "/project",
+        OnlyRead("it only selects where the cluster is looked for, so another project refers to another cluster"),
+        REPLACES_NOTHING,
+    )
+    .on_cluster_api(ONLY_PALETTE),
+    field_row("/deletion_protection", CarriedOut, REPLACES_NOTHING),
+    field_row(
         "/cluster_profile/name",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,

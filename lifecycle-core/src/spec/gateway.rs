@@ -41,6 +41,10 @@ pub struct GatewayDocument {
     pub managed_by: ManagedBy,
     /// Palette URL and credentials for the gateway installation.
     pub palette: Option<PaletteAccess>,
+    /// Name or UID of the Palette project in which to look for a shared account. It overrides `PALETTE_PROJECT`, the login profile and
+    /// the project of the driver's client. Default: their project.
+    #[read(with = super::access::read_project)]
+    pub project: Option<String>,
     /// MAAS URL and credentials for the gateway and its cloud account.
     pub maas: Option<MaasAccess>,
     /// Private registry that hosts the container images for installing the gateway. Default: Palette's registry.
@@ -77,6 +81,11 @@ pub struct GatewayDocument {
     /// `refuse`. Default: `wait`.
     #[or_default]
     pub on_no_spare: OnNoSpare,
+    /// Refuse to delete the gateway, until an `apply` has removed this setting. The protection starts when the creation
+    /// has finished. Default: `false`.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
+    pub deletion_protection: bool,
     /// The fields that the document sets to their default value. It is no part of the format.
     #[serde(skip)]
     pub written_defaults: WrittenDefaults,

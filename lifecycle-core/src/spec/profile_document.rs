@@ -30,6 +30,10 @@ pub struct ProfileDocument {
     pub version: String,
     /// Scope that owns the profile. A `system` profile is read-only. Default: `project`.
     pub scope: Option<ProfileScope>,
+    /// Name or UID of the Palette project of the profile. It overrides `PALETTE_PROJECT`, the login profile and
+    /// the project of the driver's client. Default: their project.
+    #[read(with = super::access::read_project)]
+    pub project: Option<String>,
     /// The layers that the profile provides. Default: `cluster`.
     #[serde(default, rename = "type")]
     pub kind: ProfileType,

@@ -204,6 +204,17 @@ impl AnyDocument {
         }
     }
 
+    /// Returns the Palette project that the document names.
+    #[must_use]
+    pub fn project(&self) -> Option<&str> {
+        match &self.described {
+            Described::Cluster(document) => document.project.as_deref(),
+            Described::Gateway(document) => document.project.as_deref(),
+            Described::Profile(document) => document.project.as_deref(),
+            Described::Pools(_) => None,
+        }
+    }
+
     /// Returns the document as a cluster, with the text of each values file in place of its path.
     ///
     /// # Errors

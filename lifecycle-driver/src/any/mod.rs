@@ -130,8 +130,24 @@ impl AnyDriver {
 
         Ok(match (self, document.gateway()) {
             (Self::Clusters(driver), Ok(gateway)) => driver.for_gateway(gateway)?.into(),
-            _ => self.clone(),
+            _ => self.clone().in_project(document.project()),
         })
+    }
+
+    /// Switches a Palette driver to the project that a document names.
+    #[must_use]
+    pub fn in_project(mut self, project: Option<&str>) -> Self {
+        if let Self::Clusters(driver) = &mut self {
+            driver.context = driver.context.in_project(project);
+        }
+        self
+    }
+
+    /// Makes an unset secret a warning, as in [`preview`](Self::preview). The driver must not start operations.
+    #[must_use]
+    pub fn assuming_secrets(mut self) -> Self {
+        self.run_mut().assumes_secrets = true;
+        self
     }
 
     pub(crate) fn limits(&self) -> &OperationLimits {
@@ -187,7 +203,8 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply, and
     /// errors of the API clients.
     pub async fn preview(&self, document: &AnyDocument) -> Result<AnyPreview, Error> {
-        Ok(self.assess(document).await?.preview)
+        let driver = self.clone().assuming_secrets();
+        Ok(driver.assess(document).await?.preview)
     }
 
     /// Returns the plan for display: each action ID becomes a phrase with a hostname, and bookkeeping actions are

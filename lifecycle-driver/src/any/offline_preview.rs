@@ -302,7 +302,7 @@ impl OfflinePreview {
             view.add_row(LineKind::Add, "document".to_owned(), "added".to_owned());
         }
         for (field, change) in &self.changes {
-            view.add_row(LineKind::Update, field.clone(), change.clone());
+            view.add_setting_row(field.clone(), change.clone());
         }
         if self.feasible {
             view.add_turnover(

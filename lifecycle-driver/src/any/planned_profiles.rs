@@ -1,16 +1,32 @@
 //! Lets a cluster be planned against a profile version that the same command publishes first.
 
+use lifecycle_core::spec::ProfileScope;
 use palette_client::ClusterProfile;
 
 use super::{AnyDocument, AnyDriver};
-use crate::palette::{PlannedProfile, plan_profile};
+use crate::palette::{Driver, PlannedProfile, plan_profile};
 
 /// The profile versions that some documents will publish.
 #[derive(Debug, Default)]
 pub struct PlannedProfiles {
-    unpublished: Vec<PlannedProfile>,
+    unpublished: Vec<Scoped<PlannedProfile>>,
     /// Every version as its document defines it, including those that are up to date.
-    written: Vec<ClusterProfile>,
+    written: Vec<Scoped<ClusterProfile>>,
+}
+
+/// A profile, and the only project that can use it.
+type Scoped<T> = (Option<String>, T);
+
+/// A client that has selected no project may find its cluster in any.
+fn usable_in<T: Clone>(profiles: &[Scoped<T>], driver: &Driver) -> Vec<T> {
+    let selected = driver.context.palette.project_name_or_uid();
+    let usable = profiles.iter().filter(|(project, _)| {
+        project
+            .as_deref()
+            .zip(selected)
+            .is_none_or(|(own, selected)| own == selected)
+    });
+    usable.map(|(_, profile)| profile.clone()).collect()
 }
 
 impl PlannedProfiles {
@@ -21,9 +37,17 @@ impl PlannedProfiles {
         {
             let has_work = plan.preview.has_work();
             let planned = plan.into_planned_profile();
-            self.written
-                .extend(planned.as_ref().map(|planned| planned.profile.clone()));
-            self.unpublished.extend(planned.filter(|_| has_work));
+            let is_shared = file
+                .scope
+                .is_some_and(|scope| scope != ProfileScope::Project);
+            let project = driver.context.palette.project_name_or_uid();
+            let project = project.filter(|_| !is_shared).map(str::to_owned);
+            if let Some(planned) = planned {
+                self.written
+                    .push((project.clone(), planned.profile.clone()));
+                self.unpublished
+                    .extend(has_work.then_some((project, planned)));
+            }
         }
     }
 
@@ -32,10 +56,7 @@ impl PlannedProfiles {
     pub fn assume(&self, driver: &AnyDriver) -> AnyDriver {
         let mut driver = driver.clone();
         if let AnyDriver::Clusters(driver) = &mut driver {
-            driver
-                .context
-                .planned_profiles
-                .clone_from(&self.unpublished);
+            driver.context.planned_profiles = usable_in(&self.unpublished, driver);
         }
         self.reveal_values(&mut driver);
         driver
@@ -44,7 +65,7 @@ impl PlannedProfiles {
     /// Lets the driver's plans and operations edit the pack values whose passwords Palette masks.
     pub(crate) fn reveal_values(&self, driver: &mut AnyDriver) {
         if let AnyDriver::Clusters(driver) = driver {
-            driver.context.written_profiles.clone_from(&self.written);
+            driver.context.written_profiles = usable_in(&self.written, driver);
         }
     }
 }

@@ -16,7 +16,7 @@ use super::watch::{ClusterWatcher, machine_as_created_resource};
 use crate::command::Command;
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
-    with_erasure_if_planned,
+    protection_error, with_erasure_if_planned,
 };
 use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
@@ -96,6 +96,10 @@ async fn propose_deletion(
     let mut proposal = Proposal::for_deletion(effect);
     let keep_out = announce_keep_out(&observed.replacements().records);
     proposal.skipped_checks.extend(keep_out);
+    let is_protected = cluster.annotation(::cluster_api::PROTECTION_ANNOTATION) == Some("true");
+    if is_protected && observed.state() != ClusterState::Provisioning {
+        proposal.reject(protection_error(ResourceKind::Cluster, name));
+    }
     match check_cluster_deletable(ctx, name, cluster, observed).await {
         Err(denial) if is_denial(&denial) => {
             let question = format!("whether cluster \"{name}\" is its own management cluster");

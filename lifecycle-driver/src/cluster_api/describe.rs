@@ -106,7 +106,9 @@ pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<St
             warn(&warning.to_string());
         }
     }
-    Ok(status)
+    let explained =
+        crate::status::faults::explain(status, name, Some(&ctx.maas), &ctx.policy.timings);
+    Ok(Box::pin(explained).await)
 }
 
 pub(super) async fn read_kubeconfig(ctx: &Context, name: &str) -> Result<Kubeconfig, Error> {

@@ -120,10 +120,14 @@ fn change_replaces_machines(field: &str) -> bool {
 }
 
 /// JSON pointers of cluster-wide fields.
-const CLUSTER_FIELDS: [(&str, &str); 6] = [
+const CLUSTER_FIELDS: [(&str, &str); 7] = [
     ("/spec/clusterNetwork", "network"),
     ("/spec/failureDomains", CONTROL_PLANE_ZONES),
     ("/spec/lxdConfig", "vm_hosts"),
+    (
+        "/metadata/annotations/palette-maas~1deletion-protection",
+        "deletion_protection",
+    ),
     ("/metadata/annotations", "description and tags"),
     ("/data", "addons"),
     ("/spec/resources", "addons"),

@@ -33,7 +33,7 @@ use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde::Serialize;
 
 use crate::Problem;
-use crate::problem::problems_to_input_error;
+use crate::problem::{MAX_SHOWN_ERRORS, describe_unshown, problems_to_input_error};
 
 pub(crate) use self::empty_values::empty_value_errors;
 pub use self::error_hints::ForeignFile;
@@ -124,6 +124,9 @@ impl fmt::Display for DocumentError {
         for (index, finding) in self.findings.iter().enumerate() {
             if index > 0 {
                 f.write_str("\n")?;
+            }
+            if index == MAX_SHOWN_ERRORS {
+                return f.write_str(&describe_unshown(self.findings.len() - index, "problem"));
             }
             let Located { position, item } = finding;
             write_escaped!(f, "{}", self.file)?;

@@ -6,6 +6,7 @@ use lifecycle_core::spec::SecretSource;
 use sdk_transport::{Error, Secret, environment, file};
 
 use super::referenced_files::{decode, looks_like_path};
+use crate::Problem;
 
 /// Reads a secret from the source that a document names. `name` is the field name for error messages.
 ///
@@ -47,6 +48,17 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
             Error::invalid_input(format!("cannot read {name} from {origin}"))
                 .with_evidence("cause", reason),
         ),
+    }
+}
+
+/// Rates the problem that a secret has no value. A plan needs none, so that it can be made without access to secrets.
+pub(crate) fn rate_unset_secret(problem: Problem, assumes_secrets: bool) -> Problem {
+    if assumes_secrets {
+        problem
+            .with_evidence("result", "`apply` fails without it")
+            .into_warning()
+    } else {
+        problem
     }
 }
 

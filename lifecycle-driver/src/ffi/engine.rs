@@ -86,6 +86,9 @@ pub fn call_engine(
             args.optional("spare_machines")?,
             is_cancelled,
         )?),
+        "check_offline" => {
+            to_json(&to_set(&args.required::<Vec<_>>("documents")?)?.check_offline())
+        }
         "read_documents" => read_documents(
             &args.required::<Vec<_>>("paths")?,
             crate::ReadOptions {

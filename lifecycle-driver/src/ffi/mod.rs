@@ -28,7 +28,7 @@ use crate::{
     AppliedCluster, AppliedProfile, Change as ClusterChange, ClusterPreview, DeletedCluster,
     DeletedProfile, DeletionPreview, Difference, Event, HeldMachine, Leftover, MachineHolders,
     OfflinePreview, Preflight, Problem, ProfilePreview, ReplacedNodes, Resource, SetCheck,
-    SetOutcome, SetPreview,
+    SetOutcome, SetPreview, Status as DriverStatus,
 };
 
 pub use self::documents::{cluster_api, read_document, write_document};
@@ -103,6 +103,7 @@ displayable_types![
     Difference,
     DisownPreview,
     DisownedMachines,
+    DriverStatus,
     Eligibility,
     Event,
     Finding,

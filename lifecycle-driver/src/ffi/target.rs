@@ -72,7 +72,11 @@ impl Target {
         }
         argument.check_kind(kind)?;
 
-        let mut driver = driver.clone();
+        let project = match self {
+            Self::Object(object) if argument.is_document => object.fields["project"].as_str(),
+            _ => None,
+        };
+        let mut driver = driver.clone().in_project(project);
         if kind == DocumentKind::Gateway && self.has_field("palette") {
             driver = driver.for_document(self.document(kind)?.as_ref())?;
         }

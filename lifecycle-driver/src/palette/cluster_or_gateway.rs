@@ -42,7 +42,7 @@ impl<'a, T: Into<DocumentRef<'a>>> ClusterOrGateway<'a> for T {
     }
 
     fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        preview_cluster(driver.clone(), self.into())
+        preview_cluster(driver.assuming_secrets(), self.into())
     }
 
     fn apply_with(self, driver: &Driver) -> Operation<AppliedCluster> {
@@ -73,7 +73,7 @@ macro_rules! gateway_references {
             }
 
             fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-                let (driver, file) = (driver.clone(), GatewayDocument::from(<$form>::clone(&self)));
+                let (driver, file) = (driver.assuming_secrets(), GatewayDocument::from(<$form>::clone(&self)));
                 Box::pin(async move { Ok(driver.assess_gateway(&file, &file.positions).await?.preview) })
             }
 
@@ -91,6 +91,12 @@ gateway_references!(
 );
 
 impl Driver {
+    fn assuming_secrets(&self) -> Self {
+        let mut driver = self.clone();
+        driver.context.assumes_secrets = true;
+        driver
+    }
+
     pub(crate) fn assess_cluster<'a>(
         &'a self,
         cluster: DocumentRef<'a>,

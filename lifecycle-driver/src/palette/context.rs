@@ -70,6 +70,8 @@ pub(crate) struct Context {
     pub(crate) maas: MaasAccess,
     pub(crate) palette: palette_client::Client,
     pub(crate) project: Project,
+    /// The other projects that have a cluster with the name that this project lacks.
+    pub(crate) namesake_projects: Vec<String>,
     /// The MAAS URL, if it is known, and the API key for new cloud accounts.
     pub(crate) account: Option<(Option<String>, Secret)>,
     pub(crate) machine_cache: MachineListCache,
@@ -99,6 +101,7 @@ impl Context {
             maas: MaasAccess::new(maas),
             palette: palette.sending_whole_objects(),
             project: Project::default(),
+            namesake_projects: Vec::new(),
             account: None,
             machine_cache: MachineListCache::default(),
             run_machine_cache: None,
@@ -223,6 +226,16 @@ impl Context {
             palette: self.palette.tenant(),
             ..self.clone()
         }
+    }
+
+    /// Switches to the project that a document names.
+    pub(crate) fn in_project(&self, project: Option<&str>) -> Self {
+        let mut context = self.clone();
+        if let Some(name) = project.filter(|_| project != self.palette.project_name_or_uid()) {
+            context.palette = self.palette.project(name);
+            context.project = Project::default();
+        }
+        context
     }
 
     pub(crate) fn with_project(&self, project: Project) -> Self {

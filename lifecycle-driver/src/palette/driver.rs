@@ -396,7 +396,21 @@ impl Driver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
-        Box::pin(fetch_status(&self.context, name))
+        Box::pin(async {
+            Ok(self
+                .explain(fetch_status(&self.context, name).await?, name)
+                .await)
+        })
+    }
+
+    fn explain<'a>(&'a self, status: Status, name: &'a str) -> BoxFuture<'a, Status> {
+        let context = &self.context;
+        Box::pin(crate::status::faults::explain(
+            status,
+            name,
+            context.maas.client(),
+            &context.policy.timings,
+        ))
     }
 
     /// Reports the status of a cluster and then each change, until the cluster is deleted. Changes nothing.
@@ -592,7 +606,11 @@ impl Driver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), or any client error.
     pub fn gateway_status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
-        Box::pin(fetch_gateway_status(&self.context, name))
+        Box::pin(async {
+            Ok(self
+                .explain(fetch_gateway_status(&self.context, name).await?, name)
+                .await)
+        })
     }
 
     /// Exports an installed gateway as a document. Applying the document changes nothing.

@@ -9,6 +9,7 @@ use lifecycle_core::spec::{CLUSTER_FIELDS, fingerprint};
 use sdk_transport::{Error, write_escaped};
 use serde_json::Value;
 
+use super::data::DiffEntry;
 use super::format_count;
 use super::line::LineKind;
 use super::overrides::{describe_override_change, is_blank, is_override_path, is_same_override};
@@ -97,6 +98,19 @@ fn describe_addon_change(
     )
 }
 
+/// Splits a field that has values, in the form `NAME OLD → NEW` or `NAME −OLD, +NEW`, after its name.
+fn split_values(field: &str) -> Option<(&str, &str)> {
+    let split = field.split_once(' ');
+    split.filter(|(_, rest)| rest.contains('→') || rest.starts_with(['−', '+']))
+}
+
+fn to_entry(subject: &str, field: &str) -> DiffEntry {
+    match split_values(field) {
+        Some((name, change)) => DiffEntry::of_field(subject, name, change),
+        None => DiffEntry::new(LineKind::Update, subject, field),
+    }
+}
+
 impl Change {
     /// Returns whether the change replaces nodes.
     #[must_use]
@@ -116,12 +130,9 @@ impl Change {
         } else {
             ""
         };
-        let mut update = |subject: &str, detail: &str| {
-            view.add_row(
-                LineKind::Update,
-                subject.to_owned(),
-                format!("{detail}{effect}"),
-            );
+        let mut update = |subject: &str, detail: &str, entries: Vec<DiffEntry>| {
+            let detail = format!("{detail}{effect}");
+            view.add_row_for(entries, LineKind::Update, subject.to_owned(), detail);
         };
 
         match self {
@@ -133,23 +144,23 @@ impl Change {
                     _ if from == to => from.clone(),
                     version => format!("{from} → {}", version.unwrap_or(to)),
                 };
+                let detail = with_remarks(&versions, packs.iter().cloned().map(Some));
+                let entry = DiffEntry::new(LineKind::Update, "cluster profile", &detail);
                 update(
                     "cluster profile",
-                    &with_remarks(&versions, packs.iter().cloned().map(Some)),
+                    &detail,
+                    vec![entry.with_values(Some(from), Some(to))],
                 );
             }
-            Self::Pool { pool, fields, .. } => update(&format!("pool {pool}"), &fields.join(", ")),
+            Self::Pool { pool, fields, .. } => {
+                let subject = format!("pool {pool}");
+                let entries = fields.iter().map(|field| to_entry(&subject, field));
+                update(&subject, &fields.join(", "), entries.collect());
+            }
             Self::Settings { fields, .. } => {
                 for field in fields {
-                    // A field with values has the form `NAME OLD → NEW` or `NAME −OLD, +NEW`.
-                    let has_values = |(_, rest): &(&str, &str)| {
-                        rest.contains('→') || rest.starts_with(['−', '+'])
-                    };
-                    let (name, detail) = field
-                        .split_once(' ')
-                        .filter(has_values)
-                        .unwrap_or(("settings", field));
-                    update(name, detail);
+                    let (name, detail) = split_values(field).unwrap_or(("settings", field));
+                    update(name, detail, vec![to_entry("settings", field)]);
                 }
             }
             Self::AddonProfile {
@@ -159,13 +170,23 @@ impl Change {
                 details,
             } => {
                 let (kind, detail) = describe_addon_change(from.as_deref(), to.as_deref(), details);
-                view.add_row(kind, format!("add-on {name}"), detail);
+                let subject = format!("add-on {name}");
+                let entry = DiffEntry::new(kind, &subject, &detail)
+                    .with_values(from.as_deref(), to.as_deref());
+                view.add_row_for([entry], kind, subject, detail);
             }
             Self::NewPool { pool, size } => {
-                view.add_pool_row(LineKind::Add, pool, format_count(*size as usize, "node"));
+                let size = *size as usize;
+                view.add_machines_row(LineKind::Add, pool, format_count(size, "node"), (size, &[]));
             }
             Self::RemovedPool { pool, size } => {
-                view.add_pool_row(LineKind::Remove, pool, format_count(*size as usize, "node"));
+                let size = *size as usize;
+                view.add_machines_row(
+                    LineKind::Remove,
+                    pool,
+                    format_count(size, "node"),
+                    (size, &[]),
+                );
             }
         }
     }

@@ -3,6 +3,7 @@
 pub(crate) mod approval;
 mod autoscaling;
 pub(crate) mod binding;
+pub(crate) mod data;
 pub(crate) mod diff;
 pub(crate) mod digest;
 mod edit_effect;

@@ -290,7 +290,7 @@ impl ClusterPreview {
             for (nodes, remark) in [(open, "unfinished update"), (unknown, "not verified")] {
                 if !nodes.is_empty() {
                     let detail = format!("{} ({remark})", view.names(nodes));
-                    view.add_pool_row(LineKind::Replace, pool, detail);
+                    view.add_machines_row(LineKind::Replace, pool, detail, (nodes.len(), nodes));
                     totals[1] += nodes.len();
                 }
             }

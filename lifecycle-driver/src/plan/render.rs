@@ -9,6 +9,7 @@ use lifecycle_core::{PackValueChange, Plan, arg, duration_text};
 use sdk_transport::Suggestion;
 use sdk_transport::text::{OneLine, into_one_line};
 
+use super::data::DiffEntry;
 use super::format_count;
 use super::line::{Line, LineKind};
 use super::operation_plan::{OperationPlan, PoolTurnover};
@@ -40,6 +41,8 @@ pub struct PlanView {
     /// A sentence that replaces the heading.
     pub(crate) intro: Option<String>,
     pub(crate) rows: Vec<(LineKind, Vec<String>)>,
+    /// The changes of `rows`, as data.
+    pub(super) diff: Vec<DiffEntry>,
     pub(crate) notes: Vec<String>,
     /// The totals and the estimated time. Neither contains text from users or servers.
     pub(crate) summary: String,
@@ -112,14 +115,45 @@ impl PlanView {
     }
 
     pub(crate) fn add_row(&mut self, kind: LineKind, subject: String, detail: String) {
+        let entry = DiffEntry::new(kind, &subject, &detail);
+        self.add_row_for([entry], kind, subject, detail);
+    }
+
+    /// Adds a row that shows the changes in `entries`.
+    pub(crate) fn add_row_for(
+        &mut self,
+        entries: impl IntoIterator<Item = DiffEntry>,
+        kind: LineKind,
+        subject: String,
+        detail: String,
+    ) {
+        self.diff.extend(entries);
         self.rows.push((kind, vec![subject, detail]));
+    }
+
+    pub(crate) fn add_setting_row(&mut self, name: String, change: String) {
+        let entry = DiffEntry::of_field("settings", &name, &change);
+        self.add_row_for([entry], LineKind::Update, name, change);
+    }
+
+    /// Adds a row for `count` machines of a pool, of which `names` are known.
+    pub(crate) fn add_machines_row(
+        &mut self,
+        kind: LineKind,
+        pool: &str,
+        detail: String,
+        (count, names): (usize, &[String]),
+    ) {
+        let subject = format!("pool {pool}");
+        let entry = DiffEntry::new(kind, &subject, &detail).with_machines(count, names);
+        self.add_row_for([entry], kind, subject, detail);
     }
 
     /// Adds a row for each setting that a saved plan changes.
     pub(crate) fn add_settings(&mut self, plan: &OperationPlan) {
         let settings = plan.settings.iter();
         for (name, change) in settings.flat_map(PlannedSettings::describe_changes) {
-            self.add_row(LineKind::Update, name, change);
+            self.add_setting_row(name, change);
         }
     }
 
@@ -133,21 +167,32 @@ impl PlanView {
                 MAX_LISTED_NAMES
             });
 
-            for change in listed {
+            let describe = |change: &PackValueChange| {
                 let [old, new] =
                     [&change.old, &change.new].map(|value| value.as_deref().unwrap_or("(not set)"));
-                self.add_row(
+                format!("{old} → {new}")
+            };
+            let to_entry = |change: &PackValueChange| {
+                DiffEntry::of_field(&subject, &change.path, &describe(change))
+                    .with_values(change.old.as_deref(), change.new.as_deref())
+            };
+
+            for change in listed {
+                let detail = format!("{}: {}", change.path, describe(change));
+                self.add_row_for(
+                    [to_entry(change)],
                     LineKind::Update,
                     subject.clone(),
-                    format!("{}: {old} → {new}", change.path),
+                    detail,
                 );
             }
-
             if !others.is_empty() {
-                self.add_row(
+                let detail = format!("and {} more values", others.len());
+                self.add_row_for(
+                    others.iter().map(to_entry),
                     LineKind::Update,
-                    subject,
-                    format!("and {} more values", others.len()),
+                    subject.clone(),
+                    detail,
                 );
             }
         }
@@ -178,19 +223,16 @@ impl PlanView {
 
             if replaced > 0 {
                 let pace = self.describe_pace(paces.get(&**name), replaced);
-                self.add_pool_row(
-                    LineKind::Replace,
-                    name,
-                    with_remarks(&leaving, [describe_causes(plan, name), pace]),
-                );
+                let detail = with_remarks(&leaving, [describe_causes(plan, name), pace]);
+                self.add_machines_row(LineKind::Replace, name, detail, (replaced, &pool.names));
             }
             if added > 0 {
-                self.add_pool_row(LineKind::Add, name, format_count(added, noun));
+                self.add_machines_row(LineKind::Add, name, format_count(added, noun), (added, &[]));
             }
             if removed > 0 {
                 let surplus = format!("{removed} of these {noun}s, without replacement");
                 let detail = if replaced > 0 { surplus } else { leaving };
-                self.add_pool_row(LineKind::Remove, name, detail);
+                self.add_machines_row(LineKind::Remove, name, detail, (removed, &pool.names));
             }
 
             totals = [totals[0] + added, totals[1] + replaced, totals[2] + removed];

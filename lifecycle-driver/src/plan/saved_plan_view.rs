@@ -69,7 +69,12 @@ impl PlanView {
         let mut pools = saved.turnover();
         pools.retain(|_, pool| pool.leaving > 0);
         for (name, pool) in &pools {
-            self.add_pool_row(kind, name, self.names(&pool.names));
+            self.add_machines_row(
+                kind,
+                name,
+                self.names(&pool.names),
+                (pool.leaving, &pool.names),
+            );
         }
 
         let leaving: usize = pools.values().map(|pool| pool.leaving).sum();

@@ -185,7 +185,9 @@ impl PoolDriver {
         &'a self,
         file: &'a PoolsDocument,
     ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-        Box::pin(preview_apply(&self.context, file))
+        let mut ctx = self.context.clone();
+        ctx.assumes_secrets = true;
+        Box::pin(async move { preview_apply(&ctx, file).await })
     }
 
     /// Allocates and deploys the machines that a document describes, replaces outdated machines and releases surplus
@@ -264,7 +266,11 @@ impl PoolDriver {
     /// # Errors
     /// Errors of the MAAS client.
     pub fn status<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
-        Box::pin(read_status(&self.context, name))
+        Box::pin(async {
+            Ok(self
+                .explain(read_status(&self.context, name).await?, name)
+                .await)
+        })
     }
 
     /// Returns the [`status`](Self::status) of pools that must exist.
@@ -272,7 +278,11 @@ impl PoolDriver {
     /// # Errors
     /// Errors of [`check_name`](Self::check_name).
     pub fn get<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Result<Status, Error>> {
-        Box::pin(read_existing_status(&self.context, name))
+        Box::pin(async {
+            Ok(self
+                .explain(read_existing_status(&self.context, name).await?, name)
+                .await)
+        })
     }
 
     /// Returns the [`status`](Self::status) of all pools that have machines, by document name. Lists machines once.
@@ -520,7 +530,18 @@ impl PoolDriver {
     pub async fn status_with_checks(&self, file: &PoolsDocument) -> Result<Status, Error> {
         let ctx = &self.context.for_command();
         check_pools_exist(ctx, &file.document.name).await?;
-        Box::pin(read_checked_status(ctx, file)).await
+        let status = Box::pin(read_checked_status(ctx, file)).await?;
+        Ok(self.explain(status, &file.document.name).await)
+    }
+
+    fn explain<'a>(&'a self, status: Status, name: &'a str) -> BoxFuture<'a, Status> {
+        let ctx = &self.context;
+        Box::pin(crate::status::faults::explain(
+            status,
+            name,
+            Some(&ctx.maas),
+            &ctx.policy.timings,
+        ))
     }
 
     /// Lists the unhealthy machines and the next step that [`repair`](Self::repair) would take. Changes nothing.

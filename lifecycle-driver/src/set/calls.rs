@@ -32,7 +32,7 @@ fn select_driver(
             with_settings_of_set(pools.clone().into(), driver, options)
         }
         (DocumentKind::Pools, None) => pool_driver_like(driver)?.into(),
-        _ => driver.clone(),
+        _ => driver.clone().in_project(document.project()),
     };
     Subject::of_document(document)
         .check_managed_by(selected.back_end(), document.name())
@@ -114,7 +114,10 @@ pub(super) async fn preview(
     set: &DocumentSet,
     options: &RunOptions,
 ) -> Result<SetPreview, Error> {
-    let members = to_members(driver, set.documents(), options)?;
+    let mut members = to_members(driver, set.documents(), options)?;
+    for member in &mut members {
+        member.driver.run_mut().assumes_secrets = true;
+    }
     let planned = plan_members(&members).await;
     let estimate = planned
         .estimate(to_schedule_options(driver, options)?)

@@ -21,6 +21,7 @@ mod files;
 mod followed_profiles;
 mod footprints;
 mod offline;
+mod offline_check;
 mod offline_estimate;
 pub(crate) mod plan_file;
 mod planned_set;
@@ -51,6 +52,7 @@ pub mod stepwise {
     pub use super::deletion::{DeletionTarget, is_missing, preview_deletions};
     pub use super::files::{ReadNote, SetReader};
     pub use super::offline::{Versions, pair_versions, preview_versions};
+    pub use super::offline_check::check_offline;
     pub use super::offline_estimate::estimate_offline;
     pub use super::plan_file::PlanFile;
     pub use super::planned_set::{PlannedSet, plan_members};

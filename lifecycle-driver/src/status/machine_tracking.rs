@@ -145,7 +145,7 @@ impl MachineFailures {
     }
 }
 
-fn is_failed_status(status: MachineStatus) -> bool {
+pub(super) fn is_failed_status(status: MachineStatus) -> bool {
     matches!(
         status,
         MachineStatus::FailedDeployment

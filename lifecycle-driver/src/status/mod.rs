@@ -5,12 +5,14 @@ pub(crate) mod canary;
 pub(crate) mod created_resources;
 pub(crate) mod dead_nodes;
 pub(crate) mod failed_attempts;
+pub(crate) mod faults;
 pub(crate) mod hidden_machines;
 pub(crate) mod machine_tracking;
 pub(crate) mod node_attempts;
 pub(crate) mod node_machines;
 pub(crate) mod planning_input;
 pub(crate) mod repairs;
+mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,6 +33,12 @@ use crate::{EventKind, Problem};
 // The engine also has a `Status`, and the bindings declare both in one module.
 #[cfg_attr(feature = "schema", schemars(rename = "DriverStatus"))]
 pub struct Status {
+    /// The name of the cluster, gateway or machine pools. Absent in the result of an operation on a cluster.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Whether this is the status of machine pools.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_machine_pools: bool,
     /// The time of the snapshot, in milliseconds since the epoch on the driver's clock.
     pub at_ms: Millis,
     /// The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists.
@@ -68,6 +76,21 @@ pub struct Status {
     /// hides them from its API key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unknown_machines: Vec<String>,
+    /// The causes of failed deployments and stuck nodes. Only `status` reads them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub faults: Vec<NodeFault>,
+}
+
+/// The reason why a node has failed or is stuck.
+#[data(Eq)]
+#[non_exhaustive]
+pub struct NodeFault {
+    /// The name of the node or its machine. Empty if the node has neither.
+    pub name: String,
+    /// The pool of the node.
+    pub pool: String,
+    /// The cause, on one line.
+    pub cause: String,
 }
 
 /// A Palette pack that has failed or is being installed.

@@ -44,6 +44,10 @@ const PALETTE: SupportTable = &[
     ("/name", IDENTIFIES_CLUSTER),
     ("/workers/*/name", IDENTIFIES_POOL),
     (
+        "/project",
+        Other("Selects the project. If you change it, the document describes a different cluster."),
+    ),
+    (
         "/managed_by /cloud_account/name /cloud_account/gateway /domain /network/machine_subnet /network/pod_cidr /network/service_cidr \
          /control_plane/name",
         Other("Supported at creation. Changing this field afterwards fails with an error."),
@@ -141,7 +145,7 @@ const CLUSTER_API: SupportTable = &[
         ),
     ),
     (
-        "/description /tags /ssh_keys /ntp_servers /vm_hosts /addons /network/node_mask \
+        "/description /tags /deletion_protection /ssh_keys /ntp_servers /vm_hosts /addons /network/node_mask \
          /control_plane/name /control_plane/allow_workloads POOL/size POOL/machines/resource_pool POOL/machines/availability_zones \
          POOL/machines/min_cpu POOL/machines/min_memory_mib POOL/in_memory POOL/on_vm_hosts POOL/rolling_update POOL/on_drain_deadline \
          POOL/labels POOL/taints/*/key POOL/taints/*/value POOL/taints/*/effect POOL/max_unhealthy /workers/*/min_size /workers/*/max_size \
@@ -201,7 +205,7 @@ const CLUSTER_API: SupportTable = &[
          /addon_profiles/*/packs/*/presets /addon_profiles/*/packs/*/append /addon_profiles/*/variables",
         Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
     ),
-    ("/cloud_account/maas_url", IGNORED),
+    ("/cloud_account/maas_url /project", IGNORED),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \
          /cluster_profile/scope /cluster_profile/secret_variables \
@@ -216,7 +220,7 @@ const CLUSTER_API: SupportTable = &[
 /// `lifecycle-driver/src/palette/gateway` converts the fields.
 const GATEWAY_AS_CLUSTER: SupportTable<&str> = &[
     (
-        "/schema_version /managed_by /domain /ssh_keys /ntp_servers /network/machine_subnet /network/pod_cidr /network/service_cidr \
+        "/schema_version /managed_by /deletion_protection /domain /ssh_keys /ntp_servers /network/machine_subnet /network/pod_cidr /network/service_cidr \
          /network/vip /network/node_mask /network/routable_pods",
         "",
     ),
@@ -238,6 +242,10 @@ const GATEWAY: SupportTable<&str> = &[
         "Identifies the gateway. If you change the name, the document describes a different gateway.",
     ),
     ("/description", "The description is not sent to Palette."),
+    (
+        "/project",
+        "A gateway belongs to the tenant, so changing this field changes nothing in Palette.",
+    ),
     (
         "/size",
         "Supported. Scaling up from 1 node to 3 replaces no nodes. Scaling down fails with an error.",

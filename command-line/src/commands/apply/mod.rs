@@ -165,7 +165,7 @@ pub(crate) async fn apply_documents(
         }
         // This writes the report.
         drop(front_end);
-        return document_results::print_results(invocation, applied, 0);
+        return document_results::print_results(invocation, applied, arguments.files.shape(), 0);
     }
 }
 

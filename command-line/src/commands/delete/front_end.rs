@@ -14,7 +14,7 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::DocumentResult;
 use crate::output::format::OutputArgs;
-use crate::output::node_table::NodeTable;
+use crate::output::node_table;
 use crate::output::plan_text::log_plan;
 use crate::output::run_log::RunLog;
 use crate::output::{Attempt, prompt_for_plan_approval};
@@ -201,8 +201,7 @@ async fn show_plans(
             }
             (None, Ok(_)) if target.profile.is_some() => log_lines!("{heading}: in use\n"),
             (None, Ok(status)) => {
-                let nodes = NodeTable::new(&target.driver, &target.name, &status);
-                let nodes = nodes.render(&OutputArgs::default())?;
+                let nodes = node_table::render(&status, &OutputArgs::default())?;
                 log_lines!("{heading}\n\n{}", nodes.trim_end());
                 log!("");
             }

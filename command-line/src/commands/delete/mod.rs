@@ -3,6 +3,8 @@
 mod front_end;
 mod targets;
 
+use std::path::{Path, PathBuf};
+
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyOutcome, DocumentKind as Kind};
@@ -21,13 +23,13 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::allowed_risks::AllowArgs;
 use crate::input::deletion_operands::RequestedDeletion;
-use crate::input::documents::FilenameArgs;
+use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path};
 use crate::input::saved_plan::{PlanFileArgs, PlanOutputArgs};
 use crate::input::schedule::ScheduleArgs;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Attempt;
-use crate::output::document_results::{self, DocumentResult};
+use crate::output::document_results::{self, DocumentResult, Shape};
 use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::LogArgs;
 
@@ -77,8 +79,26 @@ pub(crate) async fn run(
 ) -> Result<(), ExitReason> {
     let file = arguments.output.prepare()?;
     let requested = arguments.requested_deletions(invocation).await?;
+    // An operand that is not a file may be a kind, or the name of both a resource and a directory.
+    let shape = match &*arguments.filename_args.filename {
+        _ if requested.len() > 1 => Shape::List,
+        [] if arguments
+            .name
+            .iter()
+            .all(|name| is_resource_name_not_file_path(name)) =>
+        {
+            Shape::OneOrList
+        }
+        files => Shape::of_operands(
+            arguments
+                .name
+                .iter()
+                .map(Path::new)
+                .chain(files.iter().map(PathBuf::as_path)),
+        ),
+    };
     if arguments.dry_run || file.is_some() {
-        return print_dry_run(invocation, &arguments, requested, file).await;
+        return print_dry_run(invocation, &arguments, requested, file, shape).await;
     }
     let mut attempt = Attempt::First;
     while let Some((deleted, is_complete)) =
@@ -86,12 +106,20 @@ pub(crate) async fn run(
     {
         let was_prompted = !arguments.yes && !arguments.plan.has_plan_file();
         if !was_prompted || !document_results::log_plans_changed_since_approval(&deleted) {
-            return document_results::print_results(invocation, deleted, u8::from(!is_complete));
+            return document_results::print_results(
+                invocation,
+                deleted,
+                shape,
+                u8::from(!is_complete),
+            );
         }
         attempt = Attempt::AfterPlanChange;
     }
     if requested.len() > 1 {
         log!("Nothing to delete.");
+    }
+    if document_results::prints_list(invocation, shape) {
+        return document_results::print_results::<AnyOutcome>(invocation, Vec::new(), shape, 0);
     }
     Ok(())
 }
@@ -102,6 +130,7 @@ async fn print_dry_run(
     arguments: &DeleteArguments,
     requested: Vec<RequestedDeletion>,
     file: Option<PlanFile>,
+    shape: Shape,
 ) -> Result<(), ExitReason> {
     let mut targets = Vec::new();
     for requested in requested {
@@ -138,7 +167,14 @@ async fn print_dry_run(
     if all_feasible && let Some(file) = file {
         file.save(&previews)?;
     }
-    print_plans(invocation, previews, &views, u8::from(!all_feasible))
+    print_plans(
+        invocation,
+        previews,
+        &views,
+        None,
+        shape,
+        u8::from(!all_feasible),
+    )
 }
 
 type DeletionResults = (Vec<DocumentResult<AnyOutcome>>, bool);
@@ -247,6 +283,7 @@ fn build_view(
 fn to_document_result<T>(target: &DeletionTarget, result: Result<T, Error>) -> DocumentResult<T> {
     DocumentResult {
         name: target.name.clone(),
+        kind: Some(target.kind),
         heading: target.heading(),
         result,
     }

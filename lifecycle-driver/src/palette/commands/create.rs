@@ -11,6 +11,7 @@ use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks}
 use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::palette::context::Context;
+use crate::palette::execute::deletion_protection::store_protection;
 use crate::palette::execute::managed_settings::edit_record;
 use crate::palette::execute::profiles::{confirm_records, published_copy};
 use crate::palette::execute::reconciler::UpdateReconciler;
@@ -553,10 +554,18 @@ pub(crate) async fn wait_for_creation(
     report: &Reporter,
 ) -> Result<(Status, Vec<Problem>), Error> {
     let approval = Approval::for_creation(ignores_blockers);
+    // A creation that fails must remain deletable.
+    let mut unprotected = Box::new(document.clone());
+    unprotected.deletion_protection = false;
     let mut reconciler =
-        UpdateReconciler::for_creation(context, document.into(), uid, approval, permit);
+        UpdateReconciler::for_creation(context, (&*unprotected).into(), uid, approval, permit);
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;
+    if document.deletion_protection {
+        let step = format!("{} (cluster): protecting it from deletion", document.name);
+        report.announce_step(step).await;
+        Box::pin(store_protection(context, uid, true)).await?;
+    }
 
     let unreported = reconciler.watch.rollout.packs.unreported_warning();
     if let Some(warning) = &unreported {

@@ -42,6 +42,7 @@ use crate::preflight::{
     Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, resources,
 };
 use crate::problem::{Problem, did_you_mean_hint};
+use crate::warning_codes::NAME_IN_OTHER_PROJECT;
 
 pub(crate) async fn fetch_maas_and_palette_inventories(
     context: &Context,
@@ -244,7 +245,7 @@ async fn run_palette_checks(
         check_gateway_running(document, inventory),
         check_cloud_account(context, document, inventory).await,
         check_profiles(context, document, inventory, maas),
-        check_cluster_name(document, inventory),
+        check_cluster_name(context, document, inventory),
         check_backup_location(document, inventory),
     ];
 
@@ -326,14 +327,36 @@ fn check_profiles(
     Check::new(NAME, summary, problems)
 }
 
-fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
+fn namesake_warning(context: &Context, name: &str) -> Option<Problem> {
+    if context.namesake_projects.is_empty() {
+        return None;
+    }
+    let place = context.project.format_project_phrase()?;
+    let message = format!(
+        "another project has a cluster named \"{name}\", and this creates a second one {place}"
+    );
+    let warning = Problem::warning(NAME_IN_OTHER_PROJECT, message)
+        .with_path("/name")
+        .with_evidence(
+            "projects with such a cluster",
+            context.namesake_projects.join(", "),
+        );
+    Some(warning.hint("set `project` in the document to the project that you mean"))
+}
+
+fn check_cluster_name(
+    context: &Context,
+    document: &ClusterDocument,
+    inventory: &PaletteInventory,
+) -> Check {
     const NAME: CheckName = CheckName::Name;
     let name = &document.name;
     let name_in_use = |message: String| Problem::new(Code::NameTaken, "/name", message);
 
     let problem = match &inventory.cluster {
         Ok(None) if inventory.find_gateway(name).is_none() => {
-            return Check::passed(NAME, format!("{name} is available"));
+            let warnings = Vec::from_iter(namesake_warning(context, name));
+            return Check::new(NAME, format!("{name} is available"), warnings);
         }
         Ok(None) => name_in_use(format!("the name \"{name}\" is already used by a gateway"))
             .hint("choose another name for the cluster"),

@@ -10,7 +10,7 @@ use crate::deletion::cluster_deleting_error;
 use crate::gate::Assessment;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::palette::context::Context;
-use crate::palette::observe::project::{find_cluster_and_project, try_scope_to_cluster_project};
+use crate::palette::observe::project::find_cluster_of_document;
 use crate::palette::observe::watch::failed_packs_error;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
@@ -38,7 +38,8 @@ pub(crate) fn assess_apply<'a>(
             return Ok(Assessment::rejected(name, error));
         }
 
-        let (scoped, found) = on_heap(|| find_cluster_and_project(context, name)).await?;
+        let (scoped, found) =
+            on_heap(|| find_cluster_of_document(context, source.document)).await?;
         let mut assessed = match found {
             Some(found) if found.state() == ClusterState::Deleting => {
                 Assessment::rejected(name, cluster_deleting_error(name))
@@ -177,7 +178,11 @@ pub(crate) fn preflight_document<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
-        let scoped = try_scope_to_cluster_project(context, source.name()).await;
+        // The checks report the errors of Palette themselves.
+        let scoped = match on_heap(|| find_cluster_of_document(context, source.document)).await {
+            Ok((scoped, _)) => scoped,
+            Err(_) => context.in_project(source.document.project.as_deref()),
+        };
         let creation = plan_creation(&scoped, source).await;
         let mut preflight = creation.preflight.clone();
         let assessed = if creation.has_existing_cluster {

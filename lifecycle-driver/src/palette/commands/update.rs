@@ -18,7 +18,7 @@ use crate::palette::execute::replacement_records::remove_finished_records;
 use crate::palette::execute::rollout_record::finish_rollout;
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
-use crate::palette::observe::project::find_cluster_and_project;
+use crate::palette::observe::project::find_cluster_of_document;
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
@@ -221,6 +221,7 @@ async fn resolve_cluster_profile(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<ResolvedProfile>, Error> {
+    let context = &context.in_project(document.project.as_deref());
     let profiles = resolve_profiles(context, document, Vec::new(), None).await?;
     match profiles.missing.first() {
         Some(it) => {
@@ -238,8 +239,7 @@ pub(crate) fn start_apply(context: &Context, source: DocumentRef<'_>) -> Operati
     Operation::start(supervisor, |report| async move {
         let source = DocumentRef::from((&document, &positions));
         reject_unusable_document(source)?;
-        let (context, found) =
-            on_heap(|| find_cluster_and_project(&context, source.name())).await?;
+        let (context, found) = on_heap(|| find_cluster_of_document(&context, &document)).await?;
         let mut applied = match found {
             Some(found) => {
                 on_heap(|| apply_as_update(&context, source, found, consent, &report)).await?

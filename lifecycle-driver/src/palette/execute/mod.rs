@@ -1,5 +1,6 @@
 //! The `execute` phase: the requests that update a cluster, and the reconciler that sends them.
 
+pub(crate) mod deletion_protection;
 mod failed_checks;
 pub(crate) mod guarded_requests;
 pub(crate) mod managed_settings;

@@ -4,6 +4,7 @@ use lifecycle_core::spec::ScanPolicy as ScanDocument;
 use palette_client::{ClusterHandle, ComponentUpgrades, RbacsOptions, labels_from_tags};
 use sdk_transport::Error;
 
+use super::deletion_protection::store_protection;
 use super::node_pools::upsert_pool;
 use super::profiles::{detach_profile, update_profile};
 use super::sender::UpdateSender;
@@ -33,6 +34,16 @@ pub(crate) async fn send_update_request(
                 .announce_update("the setting for agent upgrades")
                 .await?;
             send_agent_upgrades(&sender.cluster(), sender.document.pause_agent_upgrades).await
+        }
+        UpdateRequest::DeletionProtection => {
+            sender.announce_update("the deletion protection").await?;
+            let protects = sender.document.deletion_protection;
+            Box::pin(store_protection(
+                sender.context,
+                &sender.diff.stored.uid,
+                protects,
+            ))
+            .await
         }
         UpdateRequest::Namespaces(names) => Box::pin(send_namespaces(sender, names)).await,
         UpdateRequest::RoleBindings(changes) => Box::pin(send_role_bindings(sender, changes)).await,

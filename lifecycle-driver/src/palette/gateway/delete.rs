@@ -10,7 +10,8 @@ use tokio::sync::Mutex;
 
 use crate::command::Command;
 use crate::deletion::{
-    DeletedCluster, find_abandoned_machines, list_unrecorded_machines, with_erasure_if_planned,
+    DeletedCluster, find_abandoned_machines, list_unrecorded_machines, protection_error,
+    with_erasure_if_planned,
 };
 use crate::denied_reads::skipped_check_warning;
 use crate::gate::{Consent, Effect, Proposal};
@@ -110,9 +111,13 @@ async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Resul
         return Ok(Proposal::for_deletion(Effect::new(base)));
     };
 
-    let (_, mut watch) = watch_gateway_cluster(context, gateway, &cluster_uid).await?;
+    let (stored, mut watch) = watch_gateway_cluster(context, gateway, &cluster_uid).await?;
     let status = watch.poll(None).await?;
     let mut proposal = Proposal::for_deletion(deletion_effect(base, &status));
+    let is_reset = gateway.spec.spectro_cluster_uid.is_empty();
+    if !is_reset && stored.is_some_and(|stored| stored.refuses_deletion(&status)) {
+        proposal.reject(protection_error(ResourceKind::Gateway, name));
+    }
     proposal.protections = read_protections(context, &proposal.effect, &status).await?;
     Ok(proposal)
 }

@@ -35,6 +35,7 @@ pub(crate) async fn export_gateway(
 
     let document = GatewayDocument {
         maas: Box::pin(export_account(&tenant, &stored.account.uid)).await?,
+        deletion_protection: stored.has_deletion_protection,
         ssh_keys: stored.config.ssh_keys.clone(),
         ntp_servers: stored.config.ntp_servers.clone(),
         machine_management: os_patch_policy_to_document(&stored),

@@ -58,6 +58,7 @@ pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument 
         schema_version: gateway.schema_version,
         written_defaults,
         managed_by: gateway.managed_by,
+        deletion_protection: gateway.deletion_protection,
         kubernetes_version: gateway.kubernetes_version,
         ssh_keys: gateway.ssh_keys.clone(),
         ntp_servers: gateway.ntp_servers.clone(),
@@ -85,6 +86,7 @@ pub(crate) fn context_for_gateway(
     context: &Context,
     gateway: &GatewayDocument,
 ) -> Result<Context, Box<Problem>> {
+    let context = &context.in_project(gateway.project.as_deref());
     let Some(access) = &gateway.palette else {
         return Ok(context.clone());
     };
@@ -123,7 +125,8 @@ pub(crate) fn context_for_gateway(
             palette,
             digest_key: crate::plan::digest::CachedKey::default(),
             ..context.clone()
-        }),
+        }
+        .in_project(gateway.project.as_deref())),
         Err(error) => Err(Box::new(
             Problem::from_error(&error).with_path("/palette/api_key"),
         )),

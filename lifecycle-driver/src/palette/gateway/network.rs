@@ -7,6 +7,8 @@ use sdk_transport::{Error, Suggestion, message};
 
 use super::read_secret;
 use crate::Problem;
+use crate::document::secrets::rate_unset_secret;
+use crate::palette::context::Context;
 use crate::palette::observe::inventory::list_gateways;
 use crate::palette::plan::profiles::compare::pack_request;
 use crate::palette::store::cluster::{StoredCluster, build_warning};
@@ -108,7 +110,8 @@ fn needs_vendor_installer(path: &str, message: String) -> Problem {
 }
 
 /// Checks that the installation of a new gateway can apply its proxy.
-pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) -> Vec<Problem> {
+pub(super) async fn check_proxy(context: &Context, document: &GatewayDocument) -> Vec<Problem> {
+    let palette = &context.palette;
     let Some(proxy) = &document.proxy else {
         return Vec::new();
     };
@@ -116,6 +119,7 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
     let credentials = proxy_values(palette, proxy).err();
     let mut problems: Vec<_> = credentials
         .map(|error| Problem::from_error(&error).with_path("/proxy/password"))
+        .map(|problem| rate_unset_secret(problem, context.assumes_secrets))
         .into_iter()
         .collect();
 

@@ -18,6 +18,7 @@ use super::installed_account::{check_installed_account, check_installed_key};
 use super::network::check_proxy;
 use super::{MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document};
 use crate::document::empty_value_errors;
+use crate::document::secrets::rate_unset_secret;
 use crate::gate::masks::find_masks;
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
@@ -104,7 +105,7 @@ pub(crate) async fn preflight_gateway(
             checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
             checks.push(check_gateway_name(gateway, *existing));
             if gateway.proxy.is_some() && existing.is_none_or(|existing| existing.size == 0) {
-                let problems = Box::pin(check_proxy(&scoped.palette, gateway)).await;
+                let problems = Box::pin(check_proxy(&scoped, gateway)).await;
                 let summary = if problems.iter().any(Problem::is_error) {
                     "the proxy cannot be set"
                 } else {
@@ -255,11 +256,19 @@ fn check_maas_api_key(
     inventory: Option<&MaasInventory>,
 ) -> Check {
     const NAME: CheckName = CheckName::MaasKey;
-    let key = gateway_maas_credentials(context, gateway)
-        .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
-    if let Err(error) = key {
-        let problem = Problem::from_error(&error).with_path("/maas/api_key");
-        return Check::failed(NAME, "missing or invalid", problem);
+    let to_problem = |error: Error| Problem::from_error(&error).with_path("/maas/api_key");
+    let problem = match gateway_maas_credentials(context, gateway) {
+        Ok(credentials) => {
+            let key = credentials.api_key.expose().parse::<maas_client::ApiKey>();
+            key.err().map(to_problem)
+        }
+        Err(error) => Some(rate_unset_secret(
+            to_problem(error),
+            context.assumes_secrets,
+        )),
+    };
+    if let Some(problem) = problem {
+        return Check::new(NAME, "missing or invalid", vec![problem]);
     }
     match inventory {
         Some(inventory) => Check::passed(NAME, inventory.describe_user()),

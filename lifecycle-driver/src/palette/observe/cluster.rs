@@ -16,6 +16,7 @@ use crate::palette::store::cluster::{
     APPROVAL_ANNOTATION, ClusterState, StoredCluster, Variable, build_warning,
     format_cluster_state, string_or_empty,
 };
+use crate::palette::store::deletion_protection::is_protected;
 use crate::palette::store::managed_settings::ManagedSettings;
 use crate::palette::store::profile_annotation::AppliedProfiles;
 use crate::palette::store::release_record::read_cluster_record;
@@ -132,6 +133,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     Ok(StoredCluster {
         rollout: RolloutRecord::from_annotations(&metadata.annotations),
         replacements: read_records(&metadata),
+        has_deletion_protection: is_protected(&metadata),
         are_agent_upgrades_paused: metadata
             .annotations
             .get(AGENT_LOCK_ANNOTATION)

@@ -1,6 +1,7 @@
 //! Reads which machines the clusters and gateways of a Palette tenant hold.
 
 use futures_util::future::BoxFuture;
+use futures_util::{FutureExt, StreamExt, stream};
 use palette_client::{Client, ClusterFilter, ClusterState, ClusterSummary};
 use sdk_transport::Error;
 
@@ -12,6 +13,9 @@ use crate::ObservedNode;
 use crate::holders::{ClaimSource, Claims, DeletedClusterRecord, HolderKind, ListedCluster};
 use crate::palette::context::Context;
 use crate::region::OTHER_REGION;
+
+/// The client still keeps to the rate limits of Palette.
+const CLUSTERS_AT_ONCE: usize = 10;
 
 impl ClaimSource for crate::palette::Driver {
     fn add_claims<'a>(&'a self, claims: &'a mut Claims) -> BoxFuture<'a, ()> {
@@ -58,11 +62,16 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     }
     holders.retain(|(.., uid)| !uid.is_empty());
 
-    for (kind, name, scope, uid) in holders {
-        let nodes = claims.ok_or_warn(
-            &format!("the nodes of {kind} \"{name}\""),
-            list_local_nodes(context, &scope, &uid).await,
-        );
+    let reads = holders
+        .iter()
+        .map(|(.., scope, uid)| list_local_nodes(context, scope, uid).boxed());
+    let reads: Vec<_> = reads.collect();
+    let listed: Vec<_> = stream::iter(reads)
+        .buffered(CLUSTERS_AT_ONCE)
+        .collect()
+        .await;
+    for ((kind, name, ..), nodes) in holders.into_iter().zip(listed) {
+        let nodes = claims.ok_or_warn(&format!("the nodes of {kind} \"{name}\""), nodes);
         claims
             .clusters
             .extend(nodes.map(|nodes| ListedCluster { kind, name, nodes }));

@@ -5,6 +5,7 @@
 //!
 //! A project's deleted cluster hides a tenant cluster of the same name, so that a repeated command cannot reach it.
 
+use lifecycle_core::spec::ClusterDocument;
 use palette_client::{Client, ClusterFilter, ClusterSummary};
 use sdk_transport::{Error, ErrorKind, List};
 
@@ -12,6 +13,20 @@ use super::cluster::{ClusterMatch, is_deleted_since_search};
 use super::inventory::list_gateways;
 use crate::denied_reads::{skipped_check_warning, split_denial};
 use crate::palette::context::{Context, Project, SELECT_PROJECT_HINT};
+
+/// Like [`find_cluster_and_project`], in the project that the document names.
+pub(crate) async fn find_cluster_of_document(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<(Context, Option<ClusterMatch>), Error> {
+    let context = context.in_project(document.project.as_deref());
+    let mut others = OtherScopes::default();
+    let (mut scoped, found) = locate_cluster(&context, &document.name, &mut others).await?;
+    if found.is_none() && document.project.is_none() {
+        scoped.namesake_projects = others.projects;
+    }
+    Ok((scoped, found))
+}
 
 /// Finds a cluster and returns a context for its project or, if there is no cluster, for creating it. Fails if the name
 /// is ambiguous.

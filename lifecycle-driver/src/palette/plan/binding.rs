@@ -227,6 +227,7 @@ fn settings_of(step: &ChangeStep, profiles: &ObservedProfiles) -> Vec<String> {
         UpdateRequest::Access => &["ssh_keys", "ntp_servers", "vm_hosts"],
         UpdateRequest::TimeZone => &["time_zone"],
         UpdateRequest::AgentUpgrades => &["pause_agent_upgrades"],
+        UpdateRequest::DeletionProtection => &["deletion_protection"],
         UpdateRequest::Namespaces(_) => &["namespaces"],
         UpdateRequest::RoleBindings(_) => &["role_bindings"],
         UpdateRequest::Profile | UpdateRequest::Variables => &["cluster_profile"],

@@ -89,7 +89,10 @@ pub(crate) async fn validate_new_cluster(
         .flat_map(|profiles| &profiles.resolved)
         .collect();
     // Palette does not know a planned profile. `apply` checks the cluster again after it has published the profile.
-    if profiles.iter().any(|resolved| resolved.is_planned) {
+    if profiles
+        .iter()
+        .any(|resolved| resolved.is_planned || resolved.lacks_secret())
+    {
         return Vec::new();
     }
 

@@ -388,6 +388,7 @@ pub(crate) enum UpdateRequest {
     Access,
     TimeZone,
     AgentUpgrades,
+    DeletionProtection,
     /// Contains the names of the namespaces to add or update.
     Namespaces(Vec<String>),
     RoleBindings(GrantChanges),

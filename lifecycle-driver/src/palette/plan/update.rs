@@ -33,7 +33,7 @@ use crate::inventory::reservations::check_protected;
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
-use crate::palette::observe::project::find_cluster_and_project;
+use crate::palette::observe::project::find_cluster_of_document;
 use crate::palette::observe::settings::ObservedSettings;
 use crate::palette::plan::vendor_limits::{setting_warnings, version_skew_warnings};
 use crate::palette::store::cluster::StoredCluster;
@@ -603,7 +603,7 @@ pub(crate) async fn fetch_planning_input(
         "build the engine's input",
         "it lists the machines of the region",
     )?;
-    let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
+    let (scoped, observed) = find_cluster_of_document(context, document).await?;
     if let Some(observed) = observed {
         let observed = on_heap(|| observe_cluster(&scoped, document, &observed.uid, None)).await?;
         return Ok(diff_cluster(&scoped, observed, document, None).world);

@@ -113,6 +113,7 @@ impl DerefMut for ProfileDocument {
 #[non_exhaustive]
 pub struct ProfileSelector {
     pub(super) scope: Option<ProfileScope>,
+    pub(super) project: Option<String>,
     pub(super) name: String,
     pub(super) version: Option<String>,
 }
@@ -141,6 +142,7 @@ impl From<&str> for ProfileSelector {
         let (name, version) = rest.rsplit_once('@').unzip();
         Self {
             scope,
+            project: None,
             name: name.unwrap_or(rest).to_owned(),
             version: version.map(str::to_owned),
         }
@@ -151,6 +153,7 @@ impl From<&ProfileDocument> for ProfileSelector {
     fn from(file: &ProfileDocument) -> Self {
         Self {
             scope: file.scope.or(Some(ProfileScope::Project)),
+            project: file.project.clone(),
             name: file.name.clone(),
             version: Some(file.version.clone()),
         }

@@ -191,6 +191,7 @@ impl ProfileVersions {
         context: &Context,
         selector: &ProfileSelector,
     ) -> Result<Self, Error> {
+        let context = &context.in_project(selector.project.as_deref());
         let context = match selector.scope {
             Some(ProfileScope::Tenant | ProfileScope::System) => context.without_project(),
             _ => select_project_for_new_cluster(context).await?,

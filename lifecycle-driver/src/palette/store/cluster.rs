@@ -12,6 +12,7 @@ use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::added_bindings::AddedBindings;
+use super::deletion_protection::PROTECTION_LABEL;
 use super::managed_settings::{MANAGED_LABEL_PREFIX, ManagedSettings};
 use super::node_pool_spec::pool_from_palette;
 use super::packs::kubernetes_version;
@@ -104,6 +105,7 @@ pub(crate) struct StoredCluster {
     pub(crate) config: MaasConfig,
     pub(crate) is_paused: bool,
     pub(crate) are_agent_upgrades_paused: bool,
+    pub(crate) has_deletion_protection: bool,
     pub(crate) has_location: bool,
     /// The number of entries in `status.upgrades`.
     pub(crate) upgrade_count: usize,
@@ -139,6 +141,14 @@ impl StoredCluster {
             .with_path(format!("/cloud_account/{field}"))
         });
         warnings.collect()
+    }
+
+    /// The protection never blocks a deletion that has begun.
+    pub(crate) fn refuses_deletion(&self, status: &Status) -> bool {
+        let state = ClusterState::from_status(status);
+        self.has_deletion_protection
+            && !is_deletion_started(status)
+            && !matches!(state, ClusterState::Deleting | ClusterState::Deleted)
     }
 
     pub(crate) fn has_releasing_label(&self) -> bool {
@@ -191,7 +201,8 @@ pub(crate) fn is_record_label(key: &str) -> bool {
         STORED_FORM_LABEL_PREFIX,
         crate::replacement::record::LABEL_PREFIX,
     ];
-    key == RELEASING_LABEL || prefixes.iter().any(|prefix| key.starts_with(prefix))
+    [RELEASING_LABEL, PROTECTION_LABEL].contains(&key)
+        || prefixes.iter().any(|prefix| key.starts_with(prefix))
 }
 
 pub(crate) fn is_utc(zone: &str) -> bool {

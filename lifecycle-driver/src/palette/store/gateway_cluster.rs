@@ -29,6 +29,7 @@ impl GatewayValues {
 /// Returns whether a gateway document has this field of a cluster document too.
 pub(crate) fn is_gateway_field(pointer: &str) -> bool {
     let fields = [
+        "/deletion_protection",
         "/ssh_keys",
         "/ntp_servers",
         "/features/machine_management",

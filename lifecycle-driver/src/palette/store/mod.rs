@@ -3,6 +3,7 @@
 pub(crate) mod added_bindings;
 mod autoscaled_sizes;
 pub(crate) mod cluster;
+pub(crate) mod deletion_protection;
 pub(crate) mod gateway_cluster;
 pub(crate) mod grant;
 pub(crate) mod managed_settings;

@@ -177,6 +177,7 @@ pub(crate) struct ResolvedProfile {
     pub(crate) value_problems: Vec<Problem>,
     /// Whether the profile is only planned, and does not exist in Palette yet.
     pub(crate) is_planned: bool,
+    pub(crate) assumes_secrets: bool,
     /// Palette's answer to whether the update replaces nodes. `None` if it was not asked.
     pub(crate) is_repave_required: Option<bool>,
     /// The selected profile. If `skips_pending_update` is set, its packs are those of the cluster's copy.
@@ -193,6 +194,10 @@ pub(crate) struct ResolvedProfile {
 }
 
 impl ResolvedProfile {
+    pub(crate) fn lacks_secret(&self) -> bool {
+        self.secrets.len() < self.entry.desired.secret_variables.len()
+    }
+
     pub(crate) fn uid(&self) -> &str {
         &self.profile.metadata.uid
     }

@@ -37,6 +37,11 @@ impl UserDataSecrets {
         }
     }
 
+    pub(crate) fn has_unset_secret(&self) -> bool {
+        let mut sources = self.sources.iter();
+        sources.any(|(name, source)| read_secret(name, source).is_err())
+    }
+
     /// Reads the current value of each secret, passes it to `mask`, and replaces its placeholders.
     pub(crate) fn insert_into(
         &self,

@@ -3,6 +3,7 @@
 use lifecycle_core::Code;
 use sdk_transport::Error;
 
+use crate::document::secrets::rate_unset_secret;
 use crate::inventory::images::{Images, incomplete_image_error, list_images};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -50,15 +51,13 @@ pub(crate) fn find_unusable_secrets(ctx: &Context, desired: &DesiredState) -> De
         .enumerate();
     let with_secrets = pools.filter(|(_, pool)| !pool.user_data_secrets.is_empty());
     let obstacles = with_secrets.filter_map(|(index, pool)| {
-        let error = desired
-            .templates
-            .get(&pool.name)?
-            .read_deploy_options(&ctx.maas)
-            .err()?;
+        let template = desired.templates.get(&pool.name)?;
+        let error = template.read_deploy_options(&ctx.maas).err()?;
         let mut problem =
             Problem::from_error(&error).with_path(format!("/pools/{index}/user_data_secrets"));
         Code::Invalid.as_str().clone_into(&mut problem.code);
-        Some((pool.name.clone(), problem))
+        let is_assumed = ctx.assumes_secrets && template.secrets.has_unset_secret();
+        Some((pool.name.clone(), rate_unset_secret(problem, is_assumed)))
     });
     obstacles.collect()
 }

@@ -38,7 +38,7 @@ fn suspended_updates(snapshot: &Snapshot) -> Vec<ObservedCondition> {
             count => format!("{count} of its new machines failed"),
         };
         is_suspended.then(|| ObservedCondition {
-            name: "UpdateSuspended".to_owned(),
+            name: Status::UPDATE_SUSPENDED.to_owned(),
             status: "True".to_owned(),
             reason: name.to_owned(),
             message: format!("the update of pool \"{name}\" is suspended because {cause}"),
@@ -49,6 +49,8 @@ fn suspended_updates(snapshot: &Snapshot) -> Vec<ObservedCondition> {
 
 pub(crate) fn to_status(snapshot: &Snapshot, state: Option<String>) -> Status {
     let mut status = Status {
+        name: Some(snapshot.name.clone()),
+        is_machine_pools: true,
         at_ms: snapshot.at_ms,
         state,
         ..Status::default()

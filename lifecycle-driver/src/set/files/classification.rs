@@ -29,8 +29,9 @@ const DISTINCTIVE_FIELDS: [&str; 13] = [
 ];
 
 /// The other top-level fields of documents.
-const COMMON_FIELDS: [&str; 31] = [
+const COMMON_FIELDS: [&str; 33] = [
     "addons",
+    "deletion_protection",
     "description",
     "domain",
     "features",
@@ -48,6 +49,7 @@ const COMMON_FIELDS: [&str; 31] = [
     "on_no_spare",
     "palette",
     "pause_agent_upgrades",
+    "project",
     "proxy",
     "role_bindings",
     "scope",

@@ -14,7 +14,7 @@ use super::named_files::list_named_files;
 use super::other_files::OtherFile;
 use crate::any::AnyDocument;
 use crate::document::{read_file, split_documents};
-use crate::problem::problems_from_error;
+use crate::problem::{MAX_SHOWN_ERRORS, describe_unshown, problems_from_error};
 
 /// The number of files that are searched for a document in a directory that is not read.
 const MAX_SEARCHED_FILES: usize = 200;
@@ -437,7 +437,14 @@ fn merge_document_errors(mut errors: Vec<Error>) -> Option<Error> {
         Some(listed.clone())
     });
     let problems: Vec<_> = problems.flatten().collect();
-    let error = Error::invalid_input(format!("{} documents are invalid", errors.len()))
-        .with_reports(errors.iter().map(Error::report));
+    let error = Error::invalid_input(format!("{} documents are invalid", errors.len()));
+    if errors.len() > MAX_SHOWN_ERRORS {
+        let others = errors.drain(MAX_SHOWN_ERRORS..).len();
+        errors.push(Error::invalid_input(describe_unshown(
+            others,
+            "invalid document",
+        )));
+    }
+    let error = error.with_reports(errors.iter().map(Error::report));
     Some(error.with_details(json!({ "problems": problems })))
 }

@@ -25,7 +25,8 @@ use self::start_time::DeletionStart;
 use crate::command::Command;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    find_abandoned_machines, leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
+    find_abandoned_machines, leftover_dns_names, list_unrecorded_machines, protection_error,
+    with_erasure_if_planned,
 };
 use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
@@ -135,6 +136,13 @@ async fn plan_deletion<'a>(
     match admit_deletion(context, name, mode.clone(), role, stored.as_ref(), status) {
         Ok(admitted) => mode = admitted,
         Err(error) => proposal.reject(error),
+    }
+
+    if stored
+        .as_ref()
+        .is_some_and(|stored| stored.refuses_deletion(status))
+    {
+        proposal.reject(protection_error(ResourceKind::Cluster, name));
     }
 
     // A forced deletion releases no machines.

@@ -357,6 +357,7 @@ async fn resolve(
         skips_pending_update: pending.is_some(),
         removed_overrides,
         is_planned: planned.is_some(),
+        assumes_secrets: context.assumes_secrets,
         is_repave_required: None,
         value_problems,
         entry,

@@ -8,6 +8,7 @@ use palette_client::{MASK, Pack, PackOptions, has_masked_value};
 use sdk_transport::{Message, Suggestion, message};
 
 use super::omitted::{has_removed_password, named_settings, omitted_pack, resets_variable};
+use crate::document::secrets::rate_unset_secret;
 use crate::palette::plan::diff::{
     ReplacedNodes, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version, rejected_change,
 };
@@ -119,7 +120,7 @@ impl<'a> ProfileComparison<'a> {
         let resolved = self.resolved;
         !resolved.is_planned
             && !resolved.skips_pending_update
-            && resolved.secrets.len() == resolved.entry.desired.secret_variables.len()
+            && !resolved.lacks_secret()
             && !self.request_problems.iter().any(Problem::is_error)
     }
 
@@ -570,8 +571,9 @@ impl<'a> ProfileComparison<'a> {
                 self.resolved.entry.variable_path(name),
                 message,
             );
+            let problem = problem.hint(format!("export {variable}"));
             self.problems
-                .push(problem.hint(format!("export {variable}")));
+                .push(rate_unset_secret(problem, self.resolved.assumes_secrets));
         }
     }
 

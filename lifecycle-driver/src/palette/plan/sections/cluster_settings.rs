@@ -62,6 +62,7 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
         current.managed_by = ManagedBy::Palette;
     }
     current.tags = current_tags(stored, &current.tags);
+    current.deletion_protection = stored.has_deletion_protection;
 
     if let Some(is_paused) = &mut current.pause_agent_upgrades {
         *is_paused = stored.are_agent_upgrades_paused;
@@ -83,6 +84,18 @@ pub(crate) fn compare_time_zone(comparison: &FieldComparison<'_>, changes: &mut 
 pub(crate) fn compare_agent_upgrades(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let fields = comparison.describe_changes(&["/pause_agent_upgrades"]);
     changes.add_settings_change(UpdateRequest::AgentUpgrades, fields, ReplacedNodes::Nothing);
+}
+
+pub(crate) fn compare_deletion_protection(
+    comparison: &FieldComparison<'_>,
+    changes: &mut ChangeSet,
+) {
+    let fields = comparison.describe_changes(&["/deletion_protection"]);
+    changes.add_settings_change(
+        UpdateRequest::DeletionProtection,
+        fields,
+        ReplacedNodes::Nothing,
+    );
 }
 
 /// Returns the cluster's tags, or `desired` if they are equivalent.

@@ -19,9 +19,9 @@ use palette_client::{ClusterProfile, RepaveReason};
 use sdk_transport::{Suggestion, message};
 
 use self::cluster_settings::{
-    check_managed_by_palette, check_tag_keys, compare_agent_upgrades, compare_metadata,
-    compare_ssh_and_ntp, compare_time_zone, read_current_metadata, read_current_network,
-    read_current_ssh_and_ntp,
+    check_managed_by_palette, check_tag_keys, compare_agent_upgrades, compare_deletion_protection,
+    compare_metadata, compare_ssh_and_ntp, compare_time_zone, read_current_metadata,
+    read_current_network, read_current_ssh_and_ntp,
 };
 use self::namespaces::compare_namespaces;
 use self::node_pools::{
@@ -52,8 +52,9 @@ use crate::{Change, Edit, Problem};
 ///
 /// A pool must be set to skip updates before the profile changes. Other changes that create nodes follow the profile,
 /// or those nodes would be deployed with the old versions and then replaced again.
-const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 11] = [
+const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 12] = [
     compare_metadata,
+    compare_deletion_protection,
     compare_time_zone,
     compare_agent_upgrades,
     compare_namespaces,

@@ -197,15 +197,18 @@ impl PoolsPreview {
                 totals[2] + removed.len(),
             ];
 
-            let [old, new, redeployed, added, removed] =
-                [old, new, &pool.redeployed, added, removed].map(|ids| {
-                    let mut names: Vec<_> = ids
-                        .iter()
-                        .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned())
-                        .collect();
-                    names.sort();
-                    (!names.is_empty()).then(|| view.names(&names))
-                });
+            let names = [old, new, &pool.redeployed, added, removed].map(|ids| {
+                let mut names: Vec<_> = ids
+                    .iter()
+                    .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned())
+                    .collect();
+                names.sort();
+                names
+            });
+            let [old, new, redeployed, added, removed] = names
+                .each_ref()
+                .map(|names| (!names.is_empty()).then(|| view.names(names)));
+            let [old_names, _, redeployed_names, added_names, removed_names] = names;
 
             let mut deployed = pool.joining.iter().chain(&pool.redeployed);
             let image = deployed.find_map(|id| Some((*images.get(id)?).to_owned()));
@@ -221,13 +224,26 @@ impl PoolsPreview {
                     view.describe_pace(paces.get(name), replaced),
                 ];
                 let parts = parts.into_iter().flatten().collect::<Vec<_>>().join("; ");
-                view.add_pool_row(LineKind::Replace, name, with_remarks(&parts, remarks));
+                let names = [redeployed_names, old_names].concat();
+                view.add_machines_row(
+                    LineKind::Replace,
+                    name,
+                    with_remarks(&parts, remarks),
+                    (replaced, &names),
+                );
             }
             if let Some(added) = added {
-                view.add_pool_row(LineKind::Add, name, with_remarks(&added, [image]));
+                let machines = (added_names.len(), &*added_names);
+                view.add_machines_row(LineKind::Add, name, with_remarks(&added, [image]), machines);
             }
             if let Some(removed) = removed {
-                view.add_pool_row(LineKind::Remove, name, format!("release {removed}"));
+                let machines = (removed_names.len(), &*removed_names);
+                view.add_machines_row(
+                    LineKind::Remove,
+                    name,
+                    format!("release {removed}"),
+                    machines,
+                );
             }
         }
 
