@@ -62,6 +62,12 @@ ntp_servers: [ntp.ubuntu.com]
 # The time zone in which Palette runs the cluster's schedules.
 # time_zone: Europe/Berlin
 
+# The Palette project. Default: that of PALETTE_PROJECT or the login profile.
+# project: Default
+
+# Make `delete` refuse, until an `apply` has removed this field.
+# deletion_protection: true
+
 # Keep Palette's agent at its version when Palette is upgraded.
 # pause_agent_upgrades: true
 

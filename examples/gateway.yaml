@@ -16,6 +16,12 @@ name: edge-gateway
 # Free text that says what the gateway is for.
 description: The way into the lab
 
+# The Palette project in which to look for a shared cloud account. The gateway itself belongs to the tenant.
+# project: Default
+
+# Make `delete` refuse, until an `apply` has removed this field.
+# deletion_protection: true
+
 # What manages the gateway. Keep the default, palette: the other value, engine, supports only planning.
 # managed_by: palette
 

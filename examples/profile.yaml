@@ -8,6 +8,8 @@ name: base
 version: 1.0.0
 # `project`, or `tenant` to share the profile with all projects.
 scope: project
+# The Palette project. Default: that of PALETTE_PROJECT or the login profile.
+# project: Default
 # `cluster`, `infra` or `add-on`.
 type: cluster
 description: Ubuntu, Kubernetes, Cilium and Ceph

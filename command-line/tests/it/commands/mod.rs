@@ -13,6 +13,7 @@ mod hooks;
 mod init;
 mod login;
 mod manifests;
+mod pipelines;
 mod plan;
 mod region_snapshot;
 mod repair;

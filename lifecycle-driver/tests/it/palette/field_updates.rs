@@ -140,6 +140,7 @@ async fn no_field_change_is_silently_ignored() {
                 blockers.any(|blocker| names(blocker) && !blocker.hint.is_empty())
             }
             (Edit::OnlyRead(_), _) if field == "/name" => outcome.is_new,
+            (Edit::OnlyRead(_), None) if field == "/project" => !outcome.has_changes(),
             (Edit::OnlyRead(_), None) => {
                 outcome.changes.is_empty() && outcome.warnings.iter().any(names)
             }

@@ -6,6 +6,7 @@ mod client_updates;
 mod cloud_accounts;
 mod concurrent_changes;
 mod delete;
+mod deletion_protection;
 mod deletion_states;
 mod doctor;
 mod field_updates;

@@ -18,8 +18,8 @@ use crate::support::simulated_time::maas_client;
 const RECORD: &str = "palette-maas/managed";
 const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIZyxwvutsrqponmlkjihgfedcba9876543210FEDCBA operator@lab.test";
 
-/// The fields that a document cannot omit, or that are no settings of the cluster.
-const NOT_OPTIONAL: &str = "/cluster_profile/name /cluster_profile/uid /cluster_profile/scope /cluster_profile/version /max_lost \
+/// The fields that a document cannot omit, that are no settings of the cluster, or that no other client sets.
+const NOT_OPTIONAL: &str = "/deletion_protection /cluster_profile/name /cluster_profile/uid /cluster_profile/scope /cluster_profile/version /max_lost \
     /update_order /workers/*/remove_first /workers/*/name POOL/size POOL/machines/resource_pool POOL/machines/min_cpu \
     POOL/machines/min_memory_mib";
 

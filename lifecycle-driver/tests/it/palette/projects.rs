@@ -1,6 +1,6 @@
 //! Selection of the Palette project in which clusters are created and looked up.
 
-use lifecycle_driver::{ApplyOptions, Driver, WatchOptions};
+use lifecycle_driver::{ApplyOptions, DocumentSet, Driver, WatchOptions};
 use palette_client::{
     CloudAccountOptions, ClusterOptions, MaasCredentials, NodePoolOptions, ProfileOptions,
     ProjectOptions,
@@ -9,6 +9,7 @@ use sdk_transport::{ErrorKind, WaitOptions};
 use testbed::Testbed;
 
 use crate::support::palette_fixture::{PaletteFixture, start_palette};
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::{maas_client, scaled_clock};
 use crate::support::sample_documents::example_cluster;
@@ -197,4 +198,46 @@ async fn project_scoped_user_does_not_need_to_name_the_project() {
         .account_credentials(testbed.maas_url(), testbed.maas_api_key());
     let preview = driver.preview(&example_cluster().0).await.unwrap();
     assert_eq!(preview.project.as_deref(), Some("Default"), "{preview}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn project_of_a_document_overrides_the_drivers_and_a_namesake_is_reported() {
+    let lab = ProfilesFixture::start().await;
+    lab.apply().await.unwrap();
+    let edge = ProjectOptions::default().name("Edge");
+    lab.palette.tenant().projects().create(&edge).await.unwrap();
+    let maas = crate::support::simulated_time::maas_client(&lab.testbed);
+    let elsewhere =
+        Driver::new(maas, lab.palette.project("Edge")).maas_api_key(lab.testbed.maas_api_key());
+
+    let mut document = lab.document();
+    let second = elsewhere.preview(&document).await.unwrap();
+    assert!(second.is_new);
+    assert_contains(
+        second,
+        &["W_NAME_IN_OTHER_PROJECT", "in the project Edge", "Default"],
+    );
+
+    document.project = Some("Edge".to_owned());
+    let intended = lab.driver.preview(&document).await.unwrap();
+    assert!(intended.is_new && !intended.to_string().contains("W_NAME_IN_OTHER_PROJECT"));
+
+    document.project = Some("Default".to_owned());
+    assert!(!elsewhere.preview(&document).await.unwrap().has_changes());
+    let applied = elsewhere
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
+    assert!(!applied.is_new);
+    assert_eq!(lab.driver.describe("shop").await.unwrap().project, None);
+
+    let set = DocumentSet::new([document]).unwrap();
+    elsewhere
+        .delete_set(&set, &ApplyOptions::new())
+        .await
+        .unwrap();
+    assert_eq!(
+        lab.driver.status("shop").await.unwrap_err().kind(),
+        ErrorKind::NotFound
+    );
 }

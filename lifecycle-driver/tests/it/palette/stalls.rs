@@ -120,3 +120,20 @@ async fn stalled_replacement_stays_unfinished_until_it_is_reverted() {
     let reverted = impatient(&lab).apply(&original, &options).await.unwrap();
     assert_eq!(reverted.look.nodes, nodes);
 }
+
+#[tokio::test]
+async fn status_gives_the_cause_of_a_node_that_does_not_join() {
+    let lab = ProfilesFixture::start().await;
+    let uid = lab.apply().await.unwrap().uid;
+    assert_eq!(lab.driver.status("shop").await.unwrap().faults, []);
+    lab.testbed
+        .palette()
+        .inject(&uid, Trouble::FailedDeployments, 5 * 3600);
+    let patient = lab.driver.clone().timeout(Duration::from_secs(2 * 3600));
+    patient.scale("shop", None, 2).await.unwrap_err();
+
+    let status = lab.driver.status("shop").await.unwrap();
+    assert_eq!(status.faults.len(), 1, "{status}");
+    assert_eq!(status.faults[0].pool, "workers");
+    assert_contains(status.to_string().to_lowercase(), &["(workers): ", "fail"]);
+}

@@ -172,6 +172,8 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
             json!("http://maas.lab.test:5240/MAAS"),
         )],
         "/pause_agent_upgrades" => vec![("/pause_agent_upgrades", json!(true))],
+        "/deletion_protection" => vec![("/deletion_protection", json!(true))],
+        "/project" => vec![("/project", json!("Default"))],
         "/time_zone" => vec![("/time_zone", json!("Europe/Berlin"))],
         _ if field.starts_with("/namespaces") => vec![("/namespaces", example_namespaces())],
         _ if field.starts_with("/role_bindings") => {

@@ -6,6 +6,7 @@ use sdk_transport::{Error, ErrorKind, WaitOptions};
 use serde_json::{Value, json};
 
 use super::checker::results::control_plane_of;
+use super::checker::settings::is_protected;
 use super::checker::wanted::effective_differences;
 use super::commands::Users;
 use super::documents::{Subject, any_machine, first_cluster, first_gateway};
@@ -189,6 +190,7 @@ async fn converge_gateway(lab: &Lab, users: &mut Users) {
     );
     users.run(APPLY_GATEWAY).await;
     lab.checker().check_last_plan_was_empty();
+    lift_protection(lab, users, Subject::Gateway, APPLY_GATEWAY).await;
 }
 
 async fn converge_cluster(lab: &Lab, users: &mut Users) {
@@ -204,6 +206,26 @@ async fn converge_cluster(lab: &Lab, users: &mut Users) {
     lab.checker().check_last_plan_was_empty();
     users.run(Command::Describe).await;
     check_wait_nodes(lab).await;
+    lift_protection(lab, users, Subject::Cluster, APPLY).await;
+}
+
+/// Checks that the protection is that of the document, and removes it, so that the deletion can follow.
+async fn lift_protection(lab: &Lab, users: &mut Users, subject: Subject, apply: Command) {
+    let mut document = lab.document(subject);
+    let protects = document
+        .as_object_mut()
+        .unwrap()
+        .remove("deletion_protection")
+        == Some(true.into());
+    let stored = lab.checker().cluster(subject);
+    let is_right = stored.is_none_or(|cluster| is_protected(&cluster) == protects);
+    let evidence = || format!("`deletion_protection` is not {protects}");
+    lab.trace
+        .record(Check::MatchesDocument.requires(is_right, evidence));
+    if protects {
+        lab.save_document(subject, document);
+        users.run(apply).await;
+    }
 }
 
 /// The client's wait agrees with a successful `apply`, under every rule of the simulator.

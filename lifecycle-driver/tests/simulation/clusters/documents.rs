@@ -300,9 +300,11 @@ pub(super) fn cluster_fields() -> Vec<Field> {
             1,
             json!(["0 1 1 * *"]),
         ),
+        ("deletion_protection", 3, json!([true, null])),
         ("max_lost", 8, json!([0, 1, "50%", null, null])),
         ("ntp_servers", 5, json!([["ntp.lab.test"], null])),
         ("pause_agent_upgrades", 2, json!([true, false, null])),
+        ("project", 1, json!(["Default", null])),
         ("ssh_keys", 8, json!([[KEY], null])),
         ("tags", 3, json!([["team:shop"], null])),
         ("time_zone", 2, json!(["Europe/Berlin", "Asia/Tokyo", null])),
@@ -422,6 +424,7 @@ pub(super) fn gateway_pack_fields() -> Vec<Field> {
 
 pub(super) fn gateway_fields() -> Vec<Field> {
     let fields = [
+        ("deletion_protection", 2, json!([true, null])),
         ("description", 1, json!(["Rack 12"])),
         ("domain", 1, json!(["lab.test", "maas"])),
         ("kubernetes_version", 1, json!(["1.32.8", null])),
@@ -430,6 +433,7 @@ pub(super) fn gateway_fields() -> Vec<Field> {
         ("node_affinity", 1, json!([true, null])),
         ("ntp_servers", 6, json!([["ntp.lab.test"], null])),
         ("on_no_spare", 1, json!(["refuse", "wait"])),
+        ("project", 1, json!(["Default", null])),
         ("size", 12, json!([3, 3, 1])),
         ("ssh_keys", 8, json!([[KEY], null])),
     ];

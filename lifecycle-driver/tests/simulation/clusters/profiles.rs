@@ -23,6 +23,7 @@ pub(super) fn first_profile() -> Value {
 pub(super) fn profile_fields() -> Vec<Field> {
     let fields = [
         ("description", 1, json!(["Ingress", null])),
+        ("project", 1, json!(["Default", null])),
         (
             "packs/*/manifests/*/content",
             2,

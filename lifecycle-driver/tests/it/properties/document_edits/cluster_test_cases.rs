@@ -198,6 +198,8 @@ fn top_level_edits() -> Vec<Edit> {
             json!("http://maas.lab.test:5240/MAAS"),
         ),
         set_field("/pause_agent_upgrades", "set", json!(true)),
+        set_field("/deletion_protection", "set", json!(true)),
+        set_field("/project", "named", json!("Default")).expect_no_change(),
         set_field("/time_zone", "set", json!("Europe/Berlin")),
         set_field("/domain", "changed", json!("maas")),
         set_field("/image", "changed", json!("ubuntu/noble")),

@@ -14,7 +14,7 @@ mod profiles;
 mod replacements;
 pub(super) mod results;
 pub(super) mod run;
-mod settings;
+pub(super) mod settings;
 mod unknown_maas;
 pub(super) mod wanted;
 

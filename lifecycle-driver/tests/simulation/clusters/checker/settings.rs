@@ -16,6 +16,14 @@ use crate::exemptions::Exemption;
 use crate::region_state::{RegionState, is_named};
 use crate::requests::{Kind, Write};
 
+const PROTECTION_ANNOTATION: &str = "palette-maas/deletion-protection";
+const PROTECTION_LABEL: &str = "palette-maas-deletion-protection";
+
+pub(crate) fn is_protected(cluster: &ClusterSummary) -> bool {
+    cluster.settings["annotations"][PROTECTION_ANNOTATION] == "true"
+        || cluster.settings["labels"][PROTECTION_LABEL] == "true"
+}
+
 impl Run {
     pub(super) fn applies_document(&self) -> bool {
         use Command::*;
@@ -26,6 +34,10 @@ impl Run {
     fn names_directly(&self, change: &Difference) -> bool {
         let scaled = &self.document["workers"][0]["name"];
         match (self.command, change.segments().as_slice()) {
+            (_, ["annotations", PROTECTION_ANNOTATION] | ["labels", PROTECTION_LABEL]) => {
+                let protects = self.subject_document()["deletion_protection"] == true;
+                self.applies_document() && protects == (change.after == "true")
+            }
             (_, ["annotations", key]) if key.starts_with("palette-maas/") => true,
             // It marks the removal of a pool if Palette drops annotations.
             (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
@@ -156,6 +168,10 @@ impl Checker {
             ends_cluster
                 .then(|| Check::NamedChanges.requires(run.is_deletion(), || self.describe(write))),
         );
+        if ends_cluster {
+            let evidence = || format!("{}, although it is protected", self.describe(write));
+            verdicts.push(Check::NamedChanges.requires(!is_protected(before), evidence));
+        }
         verdicts
     }
 
