@@ -16,7 +16,7 @@ use lifecycle_driver::{
 };
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Value, json};
-use testbed::Testbed;
+use testbed::{Fault, FaultKind, Testbed};
 
 use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::profiles_fixture::ProfilesFixture;
@@ -69,7 +69,7 @@ const TABLE: [(&str, &str); 22] = [
 fn sample(option: &str, plan: &SavedPlan) -> (RunOptions, Value) {
     let none = RunOptions::new();
     match option {
-        "timeout" => (none.timeout(Duration::ZERO), json!(0)),
+        "timeout" => (none.timeout(Duration::from_millis(1)), json!(1)),
         "plan" => (none.plan(plan), json!(plan)),
         "max_lost" => (none.max_lost(Pct::Count(0)), json!(0)),
         "approve_repave" => (none.approve_repave(true), json!(true)),
@@ -154,7 +154,12 @@ impl Row<'_> {
                 "plan" => &["PLAN_CHANGED", "INVALID_INPUT"],
                 _ => continue,
             };
-            for error in self.fail_with(option, plan).await {
+            if option == "timeout" {
+                testbed.faults().inject(Fault::new("*", "*", FaultKind::Delay { ms: 5000 }));
+            }
+            let errors = self.fail_with(option, plan).await;
+            testbed.faults().clear();
+            for error in errors {
                 let is_limit =
                     codes.contains(&error.code()) && !error.message().contains("no effect");
                 assert!(is_limit, "{} with {option}: {error}", self.command);

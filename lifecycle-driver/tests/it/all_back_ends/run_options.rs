@@ -94,7 +94,7 @@ async fn option_of_a_call_overrides_the_drivers_setting() {
     strict.apply(&lab.document(), &lenient).await.unwrap();
 
     // A default that does not concern a command is no error.
-    strict.prune(true).delete("shop").await.unwrap();
+    lab.driver.clone().prune(true).delete("shop").await.unwrap();
 }
 
 #[tokio::test(start_paused = true)]

@@ -159,3 +159,20 @@ async fn plans_name_a_dead_worker_that_they_leave_alone() {
         &[&said],
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn timeout_beside_a_dead_worker_leads_to_replace() {
+    let mut lab = start(1, json!({})).await;
+    let dead = &nodes(&lab, "workers").await[..1];
+    lab.testbed.clock().advance(MINUTE * 120).await;
+    kill(&lab, dead).await;
+    lab.driver = lab.driver.clone().timeout(MINUTE * 2);
+
+    let error = lab.apply().await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::Timeout);
+    assert_contains(error.hint().unwrap(), &["replace", &dead[0].name]);
+
+    lab.fields["tags"] = json!(["team:shop"]);
+    let plan = lab.driver.preview(&lab.document()).await.unwrap().plan;
+    assert!(plan.duration_p90_s < 600, "{plan}");
+}
