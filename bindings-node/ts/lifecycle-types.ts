@@ -451,6 +451,11 @@ export interface ClusterDocument {
   cluster_profile?: ClusterProfile | null;
   /** Size, machine constraints and update settings of the control plane. */
   control_plane: ControlPlaneDocument;
+  /**
+   * Refuse to delete the cluster, until an `apply` has removed this setting. The protection starts when the creation
+   * has finished. Default: `false`.
+   */
+  deletion_protection?: boolean;
   /** Free-text description of the cluster. */
   description?: string | null;
   /** MAAS DNS domain of the cluster's machines. You cannot change the domain after the cluster is created. */
@@ -488,6 +493,11 @@ export interface ClusterDocument {
   ntp_servers?: string[];
   /** Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`. */
   pause_agent_upgrades?: boolean | null;
+  /**
+   * Name or UID of the Palette project of the cluster. It overrides `PALETTE_PROJECT`, the login profile and
+   * the project of the driver's client. Default: their project.
+   */
+  project?: string | null;
   /** Role bindings that Palette creates in the cluster. Default: none. */
   role_bindings?: RoleBindingDocument[] | null;
   /** Version of the document format, which must be 1. Default: 1. */
@@ -1057,12 +1067,18 @@ export interface DriverStatus {
   conditions: ObservedCondition[];
   /** When the deletion started, in milliseconds since the epoch. */
   deletion_started_ms?: number | null;
+  /** The causes of failed deployments and stuck nodes. Only `status` reads them. */
+  faults?: NodeFault[];
   /** The health as Palette names it. */
   health?: string | null;
+  /** Whether this is the status of machine pools. */
+  is_machine_pools?: boolean;
   /** The Kubernetes version that the cluster runs or is upgrading to. Absent for machine pools. */
   kubernetes_version?: string | null;
   /** The MAAS machines that back the nodes, or did so earlier in this operation. */
   machines: ObservedMachine[];
+  /** The name of the cluster, gateway or machine pools. Absent in the result of an operation on a cluster. */
+  name?: string | null;
   /**
    * When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
    * and only in a status that was read with the document.
@@ -1085,6 +1101,8 @@ export interface DriverStatus {
   unknown_machines?: string[];
   /** The Palette packs that have failed, or that a running cluster is still installing. */
   unready_packs?: UnreadyPack[];
+  /** Formats the value as text. */
+  toString(): string;
 }
 
 /** Whether an operation or a configuration is allowed, and why. */
@@ -1373,6 +1391,11 @@ export interface ForceDelete {
  * that is behind a firewall. The document says where to read each secret from, and never contains one.
  */
 export interface GatewayDocument {
+  /**
+   * Refuse to delete the gateway, until an `apply` has removed this setting. The protection starts when the creation
+   * has finished. Default: `false`.
+   */
+  deletion_protection?: boolean;
   /** Free-text description of the gateway. */
   description?: string | null;
   /** MAAS DNS domain of the gateway's machines. */
@@ -1413,6 +1436,11 @@ export interface GatewayDocument {
   on_no_spare?: OnNoSpare;
   /** Palette URL and credentials for the gateway installation. */
   palette?: PaletteAccess | null;
+  /**
+   * Name or UID of the Palette project in which to look for a shared account. It overrides `PALETTE_PROJECT`, the login profile and
+   * the project of the driver's client. Default: their project.
+   */
+  project?: string | null;
   /** HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy. */
   proxy?: Proxy | null;
   /** Version of the document format, which must be 1. Default: 1. */
@@ -2132,6 +2160,16 @@ export interface NodeFacts {
    * it is cordoned, it does not lower the number of nodes that must stay available.
    */
   unusable?: boolean;
+}
+
+/** The reason why a node has failed or is stuck. */
+export interface NodeFault {
+  /** The cause, on one line. */
+  cause: string;
+  /** The name of the node or its machine. Empty if the node has neither. */
+  name: string;
+  /** The pool of the node. */
+  pool: string;
 }
 
 /** State that the engine remembers about a node. */
@@ -2866,6 +2904,11 @@ export interface ProfileDocument {
   name: string;
   /** The profile's packs, from the lowest layer to the highest. */
   packs: ProfilePack[];
+  /**
+   * Name or UID of the Palette project of the profile. It overrides `PALETTE_PROJECT`, the login profile and
+   * the project of the driver's client. Default: their project.
+   */
+  project?: string | null;
   /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
   /** Scope that owns the profile. A `system` profile is read-only. Default: `project`. */
@@ -3901,8 +3944,8 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   Admission: { prints: false, fields: { warnings: 'Finding' } },
   AdoptedMachines: { prints: true, fields: { warnings: 'Problem' } },
   AdoptionPreview: { prints: true, fields: { blockers: 'Problem', next_apply: 'PoolsPreview', warnings: 'Problem' } },
-  AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', warnings: 'Problem' } },
-  AppliedPools: { prints: true, fields: { warnings: 'Problem' } },
+  AppliedCluster: { prints: true, fields: { changes: 'ClusterChange', look: 'DriverStatus', warnings: 'Problem' } },
+  AppliedPools: { prints: true, fields: { look: 'DriverStatus', warnings: 'Problem' } },
   AppliedProfile: { prints: true, fields: { warnings: 'Problem' } },
   Check: { prints: false, fields: { problems: 'Problem' } },
   ClusterChange: { prints: true, fields: {} },
@@ -3916,6 +3959,7 @@ export const worded: Record<string, { prints: boolean; fields: Record<string, st
   DocumentCheck: { prints: false, fields: { preflight: 'Preflight' } },
   DocumentOutcome: { prints: false, fields: { cluster: 'AppliedCluster', deleted_cluster: 'DeletedCluster', deleted_profile: 'DeletedProfile', gateway: 'InstalledGateway', pools: 'AppliedPools', profile: 'AppliedProfile', released_pools: 'ReleasedPools' } },
   DocumentPreview: { prints: false, fields: { blockers: 'Problem', cluster: 'ClusterPreview', deletion: 'DeletionPreview', offline: 'OfflinePreview', pools: 'PoolsPreview', profile: 'ProfilePreview' } },
+  DriverStatus: { prints: true, fields: {} },
   Eligibility: { prints: true, fields: {} },
   Event: { prints: true, fields: { difference: 'Difference', problem: 'Problem', resource: 'Resource' } },
   Finding: { prints: true, fields: {} },

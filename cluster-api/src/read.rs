@@ -274,7 +274,7 @@ impl<'v> ClusterObjects<'v> {
             ("tags", tags),
             (
                 "deletion_protection",
-                (protection == Some("true")).then(|| json!(true)),
+                (protection == Some("true")).then_some(Value::Bool(true)),
             ),
             (
                 "domain",

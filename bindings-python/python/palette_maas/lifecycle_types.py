@@ -655,6 +655,10 @@ class ClusterDocument(Data):
     """
     control_plane: ControlPlaneDocument
     """Size, machine constraints and update settings of the control plane."""
+    deletion_protection: bool = False
+    """Refuse to delete the cluster, until an `apply` has removed this setting. The protection starts when the creation
+    has finished. Default: `false`.
+    """
     description: str | None = None
     """Free-text description of the cluster."""
     domain: str
@@ -688,6 +692,10 @@ class ClusterDocument(Data):
     """NTP servers for the nodes. Default: the servers configured in the image."""
     pause_agent_upgrades: bool | None = None
     """Keep Palette's agent in the cluster at its version when Palette itself is upgraded. Default: `false`."""
+    project: str | None = None
+    """Name or UID of the Palette project of the cluster. It overrides `PALETTE_PROJECT`, the login profile and
+    the project of the driver's client. Default: their project.
+    """
     role_bindings: list[RoleBindingDocument] | None = None
     """Role bindings that Palette creates in the cluster. Default: none."""
     schema_version: int = 1
@@ -724,6 +732,7 @@ class ClusterDocument(Data):
             cloud_account: CloudAccount | None = ...,
             cluster_profile: ClusterProfile | None = ...,
             control_plane: ControlPlaneDocument,
+            deletion_protection: bool = ...,
             description: str | None = ...,
             domain: str,
             features: Features = ...,
@@ -736,6 +745,7 @@ class ClusterDocument(Data):
             network: NetworkDocument = ...,
             ntp_servers: list[str] = ...,
             pause_agent_upgrades: bool | None = ...,
+            project: str | None = ...,
             role_bindings: list[RoleBindingDocument] | None = ...,
             schema_version: int = ...,
             ssh_keys: list[str] = ...,
@@ -1260,12 +1270,18 @@ class DriverStatus(Data):
     """The provisioning conditions."""
     deletion_started_ms: int | None = None
     """When the deletion started, in milliseconds since the epoch."""
+    faults: list[NodeFault] = default([])
+    """The causes of failed deployments and stuck nodes. Only `status` reads them."""
     health: str | None = None
     """The health as Palette names it."""
+    is_machine_pools: bool | None = None
+    """Whether this is the status of machine pools."""
     kubernetes_version: str | None = None
     """The Kubernetes version that the cluster runs or is upgrading to. Absent for machine pools."""
     machines: list[ObservedMachine]
     """The MAAS machines that back the nodes, or did so earlier in this operation."""
+    name: str | None = None
+    """The name of the cluster, gateway or machine pools. Absent in the result of an operation on a cluster."""
     next_window_ms: int | None = None
     """When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
     and only in a status that was read with the document.
@@ -1745,6 +1761,10 @@ class GatewayDocument(Data):
     that is behind a firewall. The document says where to read each secret from, and never contains one.
     """
 
+    deletion_protection: bool = False
+    """Refuse to delete the gateway, until an `apply` has removed this setting. The protection starts when the creation
+    has finished. Default: `false`.
+    """
     description: str | None = None
     """Free-text description of the gateway."""
     domain: str
@@ -1781,6 +1801,10 @@ class GatewayDocument(Data):
     """
     palette: PaletteAccess | None = None
     """Palette URL and credentials for the gateway installation."""
+    project: str | None = None
+    """Name or UID of the Palette project in which to look for a shared account. It overrides `PALETTE_PROJECT`, the login profile and
+    the project of the driver's client. Default: their project.
+    """
     proxy: Proxy | None = None
     """HTTP proxy for the gateway and for every cluster that uses the gateway. Default: no proxy."""
     schema_version: int = 1
@@ -1800,6 +1824,7 @@ class GatewayDocument(Data):
         def __init__(
             self,
             *,
+            deletion_protection: bool = ...,
             description: str | None = ...,
             domain: str,
             image_registry: ImageRegistry | None = ...,
@@ -1814,6 +1839,7 @@ class GatewayDocument(Data):
             ntp_servers: list[str] = ...,
             on_no_spare: OnNoSpare = ...,
             palette: PaletteAccess | None = ...,
+            project: str | None = ...,
             proxy: Proxy | None = ...,
             schema_version: int = ...,
             size: int,
@@ -2496,6 +2522,17 @@ class NodeFacts(TypedDict):
     """Whether the node is a successor on which Kubernetes schedules no pods. It does not count as available, and even if
     it is cordoned, it does not lower the number of nodes that must stay available.
     """
+
+
+class NodeFault(Data):
+    """The reason why a node has failed or is stuck."""
+
+    cause: str
+    """The cause, on one line."""
+    name: str
+    """The name of the node or its machine. Empty if the node has neither."""
+    pool: str
+    """The pool of the node."""
 
 
 class NodeMemory(Data):
@@ -3241,6 +3278,10 @@ class ProfileDocument(Data):
     """Name of the cluster profile."""
     packs: list[ProfilePack]
     """The profile's packs, from the lowest layer to the highest."""
+    project: str | None = None
+    """Name or UID of the Palette project of the profile. It overrides `PALETTE_PROJECT`, the login profile and
+    the project of the driver's client. Default: their project.
+    """
     schema_version: int = 1
     """Version of the document format, which must be 1. Default: 1."""
     scope: ProfileScope | None = None
@@ -3265,6 +3306,7 @@ class ProfileDocument(Data):
             description: str | None = ...,
             name: str,
             packs: list[ProfilePack],
+            project: str | None = ...,
             schema_version: int = ...,
             scope: ProfileScope | None = ...,
             tags: list[str] = ...,

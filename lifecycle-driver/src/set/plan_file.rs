@@ -92,7 +92,10 @@ impl SavedPlan {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be written, or exists and is no plan.
     pub fn save(&self, path: impl AsRef<Path>) -> Result<(), Error> {
-        save_preview(&json!({"name": self.name, "agreement": self}), path.as_ref())
+        save_preview(
+            &json!({"name": self.name, "agreement": self}),
+            path.as_ref(),
+        )
     }
 }
 

@@ -155,7 +155,9 @@ impl Row<'_> {
                 _ => continue,
             };
             if option == "timeout" {
-                testbed.faults().inject(Fault::new("*", "*", FaultKind::Delay { ms: 5000 }));
+                testbed
+                    .faults()
+                    .inject(Fault::new("*", "*", FaultKind::Delay { ms: 5000 }));
             }
             let errors = self.fail_with(option, plan).await;
             testbed.faults().clear();
