@@ -46,6 +46,7 @@ impl Assessment<ClusterPreview> {
         preview.feasible = verdict.is_feasible();
         preview.needs_approval = verdict.needs_approval();
         preview.replaces = proposal.effect.replaced_nodes();
+        preview.removes = proposal.effect.removed_nodes();
         let remaining = of_kind(&preview.remaining, WorkKind::ReplaceNode);
         for node in remaining.filter(|node| node.is_open()) {
             if !preview.replaces.contains(&node.name) {

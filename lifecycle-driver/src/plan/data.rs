@@ -1,5 +1,7 @@
 //! The totals and the changes of a plan as data, for scripts and policy checks.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::line::LineKind;
@@ -75,7 +77,7 @@ impl DiffEntry {
         }
     }
 
-    /// `names` lacks the machines that the back end has yet to choose.
+    /// `names` lacks the machines that are not known yet.
     pub(crate) fn with_machines(self, count: usize, names: &[String]) -> Self {
         Self {
             count: Some(count),
@@ -86,6 +88,15 @@ impl DiffEntry {
 }
 
 impl PlanView {
+    /// Lists the candidates of each pool that loses nodes.
+    pub(super) fn name_removed_nodes(&mut self, pools: &BTreeMap<String, Vec<String>>) {
+        for entry in self.diff.iter_mut().filter(|entry| entry.action == "remove") {
+            if let Some(names) = entry.subject.strip_prefix("pool ").and_then(|pool| pools.get(pool)) {
+                entry.machines = Some(names.clone());
+            }
+        }
+    }
+
     /// Returns the totals, and every change without shortened lists.
     #[must_use]
     pub fn to_data(&self) -> PlanData {

@@ -36,6 +36,9 @@ pub struct ClusterPreview {
     pub needs_approval: bool,
     /// The hostnames of the nodes that will be replaced.
     pub replaces: Vec<String>,
+    /// The nodes that leave without a successor, by pool. Where the back end chooses, it has all candidates.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub removes: BTreeMap<String, Vec<String>>,
     /// The longest time without a ready worker, in seconds. 0 if a worker is always ready, and for a new cluster.
     pub without_workers_s: u32,
     /// The differences between the cluster and the document. Empty for a new cluster.
@@ -209,6 +212,7 @@ impl ClusterPreview {
 
         view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
+        view.name_removed_nodes(&self.removes);
         let has_remaining_nodes = self.feasible && self.add_remaining_nodes(&mut view, &pools);
         if pools.is_empty() && !has_remaining_nodes {
             view.summary = match (self.is_new, &*self.changes, self.unfinished) {

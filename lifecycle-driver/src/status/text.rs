@@ -89,17 +89,10 @@ impl Status {
         if !self.repairs.is_empty() {
             let rows = self.repairs.iter().map(|repair| {
                 let reason = match &*repair.reason {
-                    "" => "repair requested manually",
-                    reason => reason,
+                    "" => "repair requested manually".to_owned(),
+                    reason => reason.replace(['\n', '\t'], " "),
                 };
-                [
-                    &*repair.name,
-                    &repair.pool,
-                    &repair.state.to_string(),
-                    reason,
-                ]
-                .map(str::to_owned)
-                .into()
+                vec![repair.name.clone(), repair.pool.clone(), repair.state.to_string(), reason]
             });
             parts.push(format_table(["MACHINE", "POOL", "HEALTH", "REASON"], rows));
             parts.extend(self.replacement_hint().map(into_one_line));

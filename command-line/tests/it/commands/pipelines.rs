@@ -45,7 +45,8 @@ async fn directory_with_one_document_gives_a_list_of_plans_as_data() {
         ["pool workers", "2", "1"]
     );
     let removal = diff.iter().find(|it| it["action"] == "remove").unwrap();
-    assert_eq!(removal["machines"].as_array().unwrap().len(), 1, "{plan}");
+    assert_eq!(removal["count"], 1);
+    assert_eq!(removal["machines"].as_array().unwrap().len(), 2, "{plan}");
 
     // The printed list is also a saved plan.
     shell.write(
