@@ -40,7 +40,9 @@ def python_operations(driver):
 
 
 def node_operations(file, name):
-    body = (ROOT / "bindings-node/ts" / file).read_text().split(f"export class {name} {{")[1].split("\n}\n")[0]
+    generated = "pool-methods.ts" if name == "PoolDriver" else "driver-methods.ts"
+    text = "".join((ROOT / "bindings-node/ts" / it).read_text() for it in [file, generated])
+    body = "".join(re.findall(rf"^export (?:abstract )?class {name}(?:Methods)? .*?^}}", text, re.MULTILINE | re.DOTALL))
     return {re.sub("(?=[A-Z])", "_", method).lower() for method in re.findall(r"^  (?:async )?(\w+)\(", body, re.MULTILINE)}
 
 

@@ -145,7 +145,7 @@ def test_machines_are_removed_paused_and_watched(client: maas.Client, tmp_path: 
         driver.apply(document()).result()
     driver.resume("lab")
     assert driver.begin_maintenance(machine) == driver.end_maintenance(machine) == [machine]
-    with pytest.raises(palette_maas.InvalidInputError, match="zone="):
+    with pytest.raises(palette_maas.InvalidInputError, match="exactly one of a hostname, `zone`"):
         driver.begin_maintenance()
     driver.remove("lab", machine)
     (tmp_path / "pools.yaml").write_text(PoolsDocument.parse(json.dumps(document())).to_yaml(), encoding="utf-8")

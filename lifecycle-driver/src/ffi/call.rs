@@ -13,6 +13,7 @@ use super::sets::SetArg;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDocument, AnyDriver, DocumentKind};
 use crate::command::{Form, Parameter, Place};
+use crate::pools::ServiceOptions;
 use crate::{DocumentSet, RunOptions};
 
 /// The JSON of a call.
@@ -144,6 +145,13 @@ impl Call {
             }
         }
         input::from_value("", &fields.into(), Quoting::Plain)
+    }
+
+    /// The digests in the saved plans of Python and Node.js include the default of `max_parallel`.
+    pub(super) fn service_options(&self) -> Result<ServiceOptions, Error> {
+        let mut options: ServiceOptions = self.own_options()?;
+        options.max_parallel.get_or_insert(1);
+        Ok(options)
     }
 
     pub(super) fn machine_set(&self) -> Result<MachineSet, Error> {

@@ -15,7 +15,7 @@ pub(super) fn start_operation(mut call: Call) -> Result<HookedOperation, Error> 
         let targets = call.target()?.machines(&call.driver)?;
         let (targets, requests, replies) = targets.forward_hooks(&call.hooks)?;
         let operation = match name {
-            "service" => targets.service(&call.own_options()?).into_json(),
+            "service" => targets.service(&call.service_options()?).into_json(),
             "repair" => targets.repair(&call.own_options()?).into_json(),
             _ => targets
                 .start_repair_preview(call.own_options()?)

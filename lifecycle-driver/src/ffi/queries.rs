@@ -41,7 +41,7 @@ pub(super) async fn run_query(call: Call) -> Result<String, Error> {
             // No hook is called, but the preview depends on which hooks exist.
             let targets = call.target()?.machines(driver)?;
             let (targets, _requests, _replies) = targets.forward_hooks(&call.hooks)?;
-            to_json(&targets.preview_service(&call.own_options()?).await?)
+            to_json(&targets.preview_service(&call.service_options()?).await?)
         }
 
         ("kubeconfig", _) => to_json(&read_kubeconfig(call).await?.expose()),

@@ -386,10 +386,15 @@ impl Effect {
 
     /// Like [`Self::replaced_nodes`], for the nodes that get no successor, by pool.
     pub(crate) fn removed_nodes(&self) -> BTreeMap<String, Vec<String>> {
-        let removals = self.own_takedowns().filter(|takedown| takedown.cause == Cause::Removal);
+        let removals = self
+            .own_takedowns()
+            .filter(|takedown| takedown.cause == Cause::Removal);
         let mut pools: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for node in removals.flat_map(|takedown| &takedown.machines) {
-            pools.entry(node.pool().to_owned()).or_default().push(node.resource.name.clone());
+            pools
+                .entry(node.pool().to_owned())
+                .or_default()
+                .push(node.resource.name.clone());
         }
         pools
     }

@@ -90,8 +90,16 @@ impl DiffEntry {
 impl PlanView {
     /// Lists the candidates of each pool that loses nodes.
     pub(super) fn name_removed_nodes(&mut self, pools: &BTreeMap<String, Vec<String>>) {
-        for entry in self.diff.iter_mut().filter(|entry| entry.action == "remove") {
-            if let Some(names) = entry.subject.strip_prefix("pool ").and_then(|pool| pools.get(pool)) {
+        for entry in self
+            .diff
+            .iter_mut()
+            .filter(|entry| entry.action == "remove")
+        {
+            if let Some(names) = entry
+                .subject
+                .strip_prefix("pool ")
+                .and_then(|pool| pools.get(pool))
+            {
                 entry.machines = Some(names.clone());
             }
         }

@@ -13,7 +13,7 @@ use crate::reconcile::Reporter;
 
 /// A back end can retry on the same machine between two polls, which only the machine's events show.
 const EVENT_INTERVAL_MS: Millis = 15 * 60_000;
-const FAILURE_EVENT: &str = "Marking node failed";
+pub(super) const FAILURE_EVENT: &str = "Marking node failed";
 
 /// A new node that has a machine, and has never been ready.
 struct Attempt {

@@ -92,7 +92,12 @@ impl Status {
                     "" => "repair requested manually".to_owned(),
                     reason => reason.replace(['\n', '\t'], " "),
                 };
-                vec![repair.name.clone(), repair.pool.clone(), repair.state.to_string(), reason]
+                vec![
+                    repair.name.clone(),
+                    repair.pool.clone(),
+                    repair.state.to_string(),
+                    reason,
+                ]
             });
             parts.push(format_table(["MACHINE", "POOL", "HEALTH", "REASON"], rows));
             parts.extend(self.replacement_hint().map(into_one_line));

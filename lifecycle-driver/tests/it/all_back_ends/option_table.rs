@@ -244,7 +244,7 @@ macro_rules! check_cluster_commands {
         let start = |it: &RunOptions| run(with(it).service(name, &ServiceOptions::new()));
         row("service cluster", driver, named(name), &start).check_rejections(testbed, plan).await;
         let start = |it: &RunOptions| run(with(it).repair(name, &RepairOptions::new()));
-        row("repair cluster", driver, named(name), &start).check_limits(testbed, plan).await;
+        row("repair cluster", driver, named(name), &start).check_rejections(testbed, plan).await;
         let start = |it: &RunOptions| run(with(it).abort(name));
         row("abort cluster", driver, named(name), &start).check_limits(testbed, plan).await;
         let start = |it: &RunOptions| run(with(it).delete(name));
@@ -275,6 +275,14 @@ async fn palette_clusters() {
     let start = |it: &RunOptions| run(driver.apply(&document, it));
     row("apply cluster", driver, written(&lab.fields), &start)
         .check(testbed, plan)
+        .await;
+    let start = |it: &RunOptions| {
+        run(driver
+            .with_options(it)
+            .repair("shop", &RepairOptions::new()))
+    };
+    row("repair cluster", driver, named("shop"), &start)
+        .check_limits(testbed, plan)
         .await;
     let call = (json!("shop"), json!({"reason": "a test"}));
     let start = |it: &RunOptions| run(driver.with_options(it).force_delete("shop", "a test"));

@@ -580,7 +580,14 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
             .driver
             .preview(&located(&document, &positions))
             .await;
-        assert!(!preview.unwrap().feasible);
+        // A plan does not use the MAAS key of the document.
+        let preview = preview.unwrap();
+        let is_warning = preview.warnings.iter().any(|problem| problem.path == place);
+        assert_eq!(
+            preview.feasible,
+            is_warning && place == "/maas/api_key",
+            "{preview}"
+        );
         let install = fixture
             .driver
             .clone()

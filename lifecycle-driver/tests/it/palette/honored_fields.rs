@@ -13,7 +13,7 @@ use crate::support::profiles_fixture::{
 use crate::support::request_history::write_requests;
 
 /// The fields without an effect that only select, check or describe something.
-const ONLY_READ: &str = "/name /schema_version /managed_by /image /network/vip /network/node_mask /network/routable_pods \
+const ONLY_READ: &str = "/name /project /schema_version /managed_by /image /network/vip /network/node_mask /network/routable_pods \
     /network/machine_subnet allow_large_control_plane on_no_spare max_parallel /cluster_profile /cloud_account \
     /machines/arch /machines/min_disk_gb /max_lost /update_order remove_first";
 

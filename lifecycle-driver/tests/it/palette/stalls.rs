@@ -135,5 +135,8 @@ async fn status_gives_the_cause_of_a_node_that_does_not_join() {
     let status = lab.driver.status("shop").await.unwrap();
     assert_eq!(status.faults.len(), 1, "{status}");
     assert_eq!(status.faults[0].pool, "workers");
-    assert_contains(status.to_string().to_lowercase(), &["(workers): ", "fail"]);
+    assert_contains(
+        status.to_string().to_lowercase(),
+        &["(workers): ", "does not boot from the network"],
+    );
 }

@@ -75,7 +75,10 @@ async fn clusters_wait_only_for_the_creation_of_their_common_cloud_account() {
         log.text()
     );
 
-    let (log, result) = run(fleet.driver.delete_set(&to_set(&documents), &concurrent())).await;
+    let (log, result) = run(fleet
+        .driver
+        .delete_set(&to_set(&documents), &concurrent().approve_repave(false)))
+    .await;
     result.unwrap();
     assert!(
         log.overlaps("c0", "c1") && log.overlaps("c1", "c2"),
@@ -96,7 +99,10 @@ async fn deletion_of_a_profile_waits_for_its_clusters() {
     documents.push(super::fixture::profile("1.0.0", "1.32.8"));
     fleet.create(&documents).await;
 
-    let (log, result) = run(fleet.driver.delete_set(&to_set(&documents), &concurrent())).await;
+    let (log, result) = run(fleet
+        .driver
+        .delete_set(&to_set(&documents), &concurrent().approve_repave(false)))
+    .await;
     result.unwrap();
     assert!(
         log.overlaps("c0", "c1") && !log.overlaps("c0", "base") && !log.overlaps("c1", "base"),

@@ -40,7 +40,13 @@ async fn blocked_deletion_stops_the_whole_set() {
         .unwrap()
         .saved_plan()
         .unwrap();
-    let options = SetOptions::new().plan(plan).max_lost(Pct::Count(0));
+    let options = SetOptions::new().plan(plan);
+    let limited = options.clone().max_lost(Pct::Count(0));
+    site.testbed.history().clear();
+    site.assert_refused(
+        site.driver.delete_set(&set, &limited).await,
+        "INVALID_INPUT",
+    );
     let outcome = site.driver.delete_set(&set, &options).await.unwrap();
     assert_eq!(
         Vec::from_iter(outcome.documents.iter().map(|it| &*it.name)),

@@ -165,7 +165,8 @@ async fn timeout_beside_a_dead_worker_leads_to_replace() {
     let mut lab = start(1, json!({})).await;
     let dead = &nodes(&lab, "workers").await[..1];
     lab.testbed.clock().advance(MINUTE * 120).await;
-    kill(&lab, dead).await;
+    lab.testbed.region().shut_down(&dead[0].name).unwrap();
+    lab.testbed.clock().advance(MINUTE * 2).await;
     lab.driver = lab.driver.clone().timeout(MINUTE * 2);
 
     let error = lab.apply().await.unwrap_err();
