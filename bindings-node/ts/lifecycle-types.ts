@@ -601,6 +601,8 @@ export interface ClusterPreview {
   project?: string | null;
   /** What remains of earlier changes. The steps and the duration in `plan` include it. */
   remaining?: RemainingWork[];
+  /** The nodes that leave without a successor, by pool. Where the back end chooses, it has all candidates. */
+  removes?: Record<string, string[]>;
   /** The hostnames of the nodes that will be replaced. */
   replaces: string[];
   /** An earlier operation that is still in progress, and that `apply` will wait for. */

@@ -833,6 +833,8 @@ class ClusterPreview(Data):
     """
     remaining: list[RemainingWork] = default([])
     """What remains of earlier changes. The steps and the duration in `plan` include it."""
+    removes: dict[str, list[str]] = default({})
+    """The nodes that leave without a successor, by pool. Where the back end chooses, it has all candidates."""
     replaces: list[str]
     """The hostnames of the nodes that will be replaced."""
     unfinished: Unfinished | None = None
