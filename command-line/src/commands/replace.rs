@@ -35,12 +35,12 @@ pub(crate) struct ReplaceArguments {
     #[arg(long)]
     cancel: bool,
     /// Approve the replacement, and skip the confirmation prompt
-    #[arg(short, long, alias = "approve-repave", help_heading = APPROVAL_OPTIONS)]
+    #[arg(short, long, alias = "approve-repave", overrides_with = "yes", help_heading = APPROVAL_OPTIONS)]
     yes: bool,
     /// Show the plan without changing anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
-    /// Fail if more than COUNT nodes would be replaced. Accepts a number or a percentage
+    /// Fail if more than COUNT nodes would be replaced. Accepts a number or a percentage; overrides `max_lost` in the document
     #[arg(long, value_name = "COUNT", help_heading = APPROVAL_OPTIONS)]
     max_lost: Option<Pct>,
     #[command(flatten)]
@@ -104,13 +104,14 @@ pub(crate) async fn run(
     options.pool = arguments.pool;
     options.keep_out = arguments.keep_out;
 
+    let max_lost = arguments.max_lost.or_else(|| document.as_ref()?.cluster().ok()?.max_lost);
     let replace_with = |driver: AnyDriver| Replacement {
         invocation,
         backend,
         driver: arguments
             .wait
             .limit(driver)
-            .with_limits(None, arguments.max_lost),
+            .with_limits(None, max_lost),
         name,
         options: &options,
     };

@@ -97,9 +97,9 @@ pub struct ClusterDocument {
     /// `managed_by: engine` updates the pools in name order.
     #[or_default]
     pub update_order: Vec<String>,
-    /// Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
-    /// `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
-    /// (rounded down). Default: no limit.
+    /// Maximum number of in-use machines that one run with this document may release or redeploy. If the plan exceeds
+    /// this limit, the run fails before it changes anything. The limit is a number, or a percentage of the current
+    /// machines (rounded down). `delete` ignores it. Default: no limit.
     pub max_lost: Option<Pct>,
     /// Kubernetes manifests to install in the cluster, such as the CNI plugin. Each entry is either the path of a
     /// manifest file, relative to the document, or a manifest written inline as multi-line YAML. With Palette, use

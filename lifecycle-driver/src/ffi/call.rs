@@ -112,6 +112,19 @@ impl Call {
         self.target()?.resolve(&self.driver)
     }
 
+    /// Like [`Self::resolve`], for a change to nodes. The `max_lost` of a document applies, unless the caller has set one.
+    pub(super) fn resolve_with_limit(&self) -> Result<Resolved, Error> {
+        let mut resolved = self.resolve()?;
+        let target = self.target()?;
+        if target.has_field("max_lost")
+            && let Some(document) = target.document(DocumentKind::Cluster)?
+        {
+            let limits = resolved.driver.limits_mut();
+            limits.max_lost = limits.max_lost.or(document.cluster()?.max_lost);
+        }
+        Ok(resolved)
+    }
+
     /// Returns the name of the target, and the Palette driver that finds it.
     pub(super) fn in_palette(&self, kind: DocumentKind) -> Result<(String, crate::Driver), Error> {
         let Resolved { name, driver } = self.target()?.resolve_as(kind, &self.driver)?;

@@ -76,11 +76,11 @@ fn dispatch(call: &Call) -> Result<Operation<String>, Error> {
             palette.force_delete(&name, &reason).into_json()
         }
         ("replace", None) => {
-            let Resolved { name, driver } = call.resolve()?;
+            let Resolved { name, driver } = call.resolve_with_limit()?;
             driver.replace(&name, &call.own_options()?)?.into_json()
         }
         ("scale", None) => {
-            let Resolved { name, driver } = call.resolve()?;
+            let Resolved { name, driver } = call.resolve_with_limit()?;
             let (pool, size): (Option<String>, _) = (call.get("pool")?, call.get("size")?);
             driver.scale(&name, pool.as_deref(), size)?.into_json()
         }

@@ -46,11 +46,11 @@ pub(super) async fn run_query(call: Call) -> Result<String, Error> {
 
         ("kubeconfig", _) => to_json(&read_kubeconfig(call).await?.expose()),
         ("preview_replace", _) => {
-            let Resolved { name, driver } = call.resolve()?;
+            let Resolved { name, driver } = call.resolve_with_limit()?;
             to_json(&driver.preview_replace(&name, &call.own_options()?).await?)
         }
         ("preview_scale", _) => {
-            let Resolved { name, driver } = call.resolve()?;
+            let Resolved { name, driver } = call.resolve_with_limit()?;
             let (pool, size): (Option<String>, _) = (call.get("pool")?, call.get("size")?);
             to_json(&driver.preview_scale(&name, pool.as_deref(), size).await?)
         }

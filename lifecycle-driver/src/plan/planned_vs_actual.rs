@@ -36,16 +36,22 @@ pub(crate) struct FiguresRecorder {
     cluster: String,
     started_ms: Millis,
     known_node_uids: BTreeSet<String>,
+    /// The number of available nodes in each pool that had a sick node at the start.
+    available_at_start: BTreeMap<String, u32>,
     figures: Figures,
 }
 
 impl FiguresRecorder {
     /// `before` is the status before the first change.
     pub(crate) fn new(cluster: &str, before: &Status) -> Self {
+        let sick = before.nodes.iter().filter(|node| node.is_sick());
         Self {
             cluster: cluster.to_owned(),
             started_ms: before.at_ms,
             known_node_uids: before.nodes.iter().map(|node| node.uid.clone()).collect(),
+            available_at_start: sick
+                .map(|node| (cluster_pool_key(cluster, &node.pool), count_available(before, &node.pool)))
+                .collect(),
             figures: Figures::default(),
         }
     }
@@ -66,8 +72,7 @@ impl FiguresRecorder {
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
 
-            let running = status.pool(pool).filter(|node| node.state == "Running");
-            let available = count(running.filter(|node| node.ready && !node.cordoned));
+            let available = count_available(status, pool);
             let least = figures.min_available.entry(key.clone());
             let least = least.or_insert(available);
             *least = available.min(*least);
@@ -93,7 +98,9 @@ impl FiguresRecorder {
             // The plan has no figures for pools that it does not change.
             for (subject, &planned) in planned {
                 let observed = observed.get(subject).copied().unwrap_or(0);
-                if planned != observed {
+                let was_so_before = figure == Figure::MinAvailable
+                    && self.available_at_start.get(subject) == Some(&observed);
+                if planned != observed && !was_so_before {
                     differences.push(Difference {
                         figure,
                         subject: subject.clone(),
@@ -117,6 +124,11 @@ impl FiguresRecorder {
 
         differences
     }
+}
+
+fn count_available(status: &Status, pool: &str) -> u32 {
+    let running = status.pool(pool).filter(|node| node.state == "Running");
+    count(running.filter(|node| node.ready && !node.cordoned))
 }
 
 fn is_machine_allocated(status: MachineStatus) -> bool {

@@ -171,9 +171,43 @@ async fn timeout_beside_a_dead_worker_leads_to_replace() {
 
     let error = lab.apply().await.unwrap_err();
     assert_eq!(error.kind(), ErrorKind::Timeout);
-    assert_contains(error.hint().unwrap(), &["replace", &dead[0].name]);
+    assert_contains(error.hint().unwrap(), &["replace"]);
+    assert_contains(error, &[&dead[0].name]);
 
     lab.fields["tags"] = json!(["team:shop"]);
     let plan = lab.driver.preview(&lab.document()).await.unwrap().plan;
     assert!(plan.duration_p90_s < 600, "{plan}");
+    let mut edit = lab.driver.apply(&lab.document(), &lifecycle_driver::ApplyOptions::new());
+    while let Some(event) = edit.next().await {
+        assert!(!event.to_string().contains("available nodes"), "{event}");
+    }
+    edit.finish().await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn document_limits_a_replacement_in_the_bindings() {
+    let mut lab = start(1, json!({})).await;
+    lab.fields["max_lost"] = json!(1);
+    let driver = lifecycle_driver::any::AnyDriver::from(lab.driver.clone());
+    let mut call = json!({"target": {"fields": lab.fields}, "arguments": {"pool": "workers", "approve_repave": true}});
+    let refusal = driver.start("replace", &call).unwrap().finish().await;
+    assert_eq!(refusal.unwrap_err().code(), "TOO_MANY_LOST");
+    call["arguments"]["max_lost"] = json!("100%");
+    driver.start("replace", &call).unwrap().finish().await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn resumed_replacement_warns_of_the_last_working_node() {
+    let mut lab = start(1, json!({})).await;
+    lab.fields["workers"][0]["size"] = json!(1);
+    lab.apply().await.unwrap();
+    let options = named(&nodes(&lab, "workers").await);
+    lab.testbed.history().clear();
+    let mut run = lab.driver.replace("shop", &options);
+    while write_summaries(&lab.testbed).is_empty() {
+        run.next().await.unwrap();
+    }
+    drop(run);
+    let preview = lab.driver.preview_replace("shop", &options).await.unwrap();
+    assert_contains(preview, &["This resumes", "W_LAST_WORKING_NODE"]);
 }
