@@ -128,3 +128,11 @@ test('a set with a mistyped pattern is not deleted', async (t) => {
   const documents = await DocumentSet.read(site, { exclude: ['cluster.*', 'profile.*', 'pools.yml'] });
   await assert.rejects(new PoolDriver(client).delete(documents), /"pools.yml" matches no file/);
 });
+
+test('an offline check reads the files that a document names', () => {
+  const pool = { name: 'web', size: 1, image: 'ubuntu/jammy' };
+  assert.equal(new DocumentSet([{ name: 'lab', pools: [pool] }]).checkOffline().ok, true);
+  const failed = new DocumentSet([{ name: 'lab', pools: [{ ...pool, user_data: './missing.sh' }] }]).checkOffline();
+  assert.equal(failed.ok, false);
+  assert.match(String(failed), /missing\.sh/);
+});

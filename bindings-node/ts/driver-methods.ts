@@ -64,7 +64,7 @@ export interface SetPreviewOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -153,7 +153,7 @@ export interface SetApplyOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -207,7 +207,7 @@ export interface GatewayApplyOptions extends OperationOptions {
   bootstrapKubeconfig?: string | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -242,7 +242,7 @@ export interface ApplyOptions extends OperationOptions {
   prune?: boolean | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -275,7 +275,7 @@ export interface SetDeleteOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }

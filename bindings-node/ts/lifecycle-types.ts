@@ -478,9 +478,9 @@ export interface ClusterDocument {
    */
   managed_by?: ManagedBy;
   /**
-   * Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
-   * `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
-   * (rounded down). Default: no limit.
+   * Maximum number of in-use machines that one run with this document may release or redeploy. If the plan exceeds
+   * this limit, the run fails before it changes anything. The limit is a number, or a percentage of the current
+   * machines (rounded down). `delete` ignores it. Default: no limit.
    */
   max_lost?: Pct | null;
   /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33. */

@@ -63,7 +63,7 @@ export interface SetPreviewOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -143,7 +143,7 @@ export interface SetApplyOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -173,7 +173,7 @@ export interface ApplyOptions extends OperationOptions {
   ignoreWindows?: boolean | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }
@@ -229,7 +229,7 @@ export interface SetDeleteOptions extends OperationOptions {
   concurrency?: number | undefined;
   /**
    * Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-   * those that have not started end with `NOT_STARTED`.
+   * those that have not started fail with `NOT_STARTED`.
    */
   failFast?: boolean | undefined;
 }

@@ -174,3 +174,15 @@ def test_set_with_a_mistyped_pattern_is_not_deleted(client, tmp_path):
     with pytest.raises(InvalidInputError, match="matches no file"):
         driver.delete(documents).result()
     assert len(members(client)) == 1
+
+
+def test_offline_check_reads_named_files_but_no_secret(tmp_path):
+    pool = "{name: web, size: 1, image: ubuntu/jammy, user_data: join.sh, user_data_secrets: {TOKEN: {env: UNSET}}}"
+    (tmp_path / "pools.yaml").write_text(f"{{name: lab, pools: [{pool}]}}")
+    documents = DocumentSet.read(tmp_path)
+    failed = documents.check_offline()
+    assert not failed.ok
+    assert "join.sh" in str(failed)
+
+    (tmp_path / "join.sh").write_text("#!/bin/sh\njoin ${TOKEN}\n")
+    assert documents.check_offline().ok

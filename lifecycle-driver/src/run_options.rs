@@ -165,7 +165,7 @@ run_options! {
     concurrency: u32 as Count { runs: [ApplySet, DeleteSet], previews: [ApplySet] }
 
     /// Fail after three successive failed attempts to add a node. In a set, also start no document after a failure;
-    /// those that have not started end with `NOT_STARTED`.
+    /// those that have not started fail with `NOT_STARTED`.
     fail_fast: bool as Flag {
         runs: [ApplyCluster, ApplyGateway, ApplyPools, ApplySet, DeleteSet],
         previews: [ApplySet],

@@ -185,7 +185,7 @@ class Driver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -321,7 +321,7 @@ class Driver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -442,7 +442,7 @@ class Driver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(cluster) if isinstance(cluster, DocumentSet) else _target(cluster)
         arguments: dict[str, object] = {
@@ -1455,7 +1455,7 @@ class AsyncDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -1592,7 +1592,7 @@ class AsyncDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -1714,7 +1714,7 @@ class AsyncDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(cluster) if isinstance(cluster, DocumentSet) else _target(cluster)
         arguments: dict[str, object] = {

@@ -151,7 +151,7 @@ class PoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -257,7 +257,7 @@ class PoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -401,7 +401,7 @@ class PoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(pools) if isinstance(pools, DocumentSet) else _target(pools)
         arguments: dict[str, object] = {
@@ -1088,7 +1088,7 @@ class AsyncPoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -1195,7 +1195,7 @@ class AsyncPoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(document) if isinstance(document, DocumentSet) else _written(document)
         arguments: dict[str, object] = {
@@ -1341,7 +1341,7 @@ class AsyncPoolDriver(DriverBase):
             concurrency: Maximum number of documents of a set that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents. Default: 1.
             fail_fast: Fail after three successive failed attempts to add a node. In a set, also start no document after
-                a failure; those that have not started end with `NOT_STARTED`.
+                a failure; those that have not started fail with `NOT_STARTED`.
         """
         target = _set_argument(pools) if isinstance(pools, DocumentSet) else _target(pools)
         arguments: dict[str, object] = {

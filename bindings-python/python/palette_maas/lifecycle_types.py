@@ -678,9 +678,9 @@ class ClusterDocument(Data):
     A cluster document with `managed_by: engine` can be previewed but not applied. Default: `palette`.
     """
     max_lost: Pct | None = None
-    """Maximum number of in-use machines that one `apply` may release or redeploy. If the plan exceeds this limit,
-    `apply` fails before it changes anything. The limit is a number, or a percentage of the current machines
-    (rounded down). Default: no limit.
+    """Maximum number of in-use machines that one run with this document may release or redeploy. If the plan exceeds
+    this limit, the run fails before it changes anything. The limit is a number, or a percentage of the current
+    machines (rounded down). `delete` ignores it. Default: no limit.
     """
     name: str
     """Name of the cluster: 1 to 63 lowercase letters, digits and dashes. Palette may accept only 3 to 33."""

@@ -104,14 +104,13 @@ pub(crate) async fn run(
     options.pool = arguments.pool;
     options.keep_out = arguments.keep_out;
 
-    let max_lost = arguments.max_lost.or_else(|| document.as_ref()?.cluster().ok()?.max_lost);
+    let max_lost = arguments
+        .max_lost
+        .or_else(|| document.as_ref()?.cluster().ok()?.max_lost);
     let replace_with = |driver: AnyDriver| Replacement {
         invocation,
         backend,
-        driver: arguments
-            .wait
-            .limit(driver)
-            .with_limits(None, max_lost),
+        driver: arguments.wait.limit(driver).with_limits(None, max_lost),
         name,
         options: &options,
     };

@@ -50,7 +50,12 @@ impl FiguresRecorder {
             started_ms: before.at_ms,
             known_node_uids: before.nodes.iter().map(|node| node.uid.clone()).collect(),
             available_at_start: sick
-                .map(|node| (cluster_pool_key(cluster, &node.pool), count_available(before, &node.pool)))
+                .map(|node| {
+                    (
+                        cluster_pool_key(cluster, &node.pool),
+                        count_available(before, &node.pool),
+                    )
+                })
                 .collect(),
             figures: Figures::default(),
         }

@@ -251,7 +251,8 @@ impl<'a> Request<'a> {
             let last = nodes.iter().find(|node| facts.is_working(node));
             let last = last.filter(|node| !facts.is_control_plane(node));
             // In a larger pool, a resumed run first waits for the successor of the previous node.
-            let awaits_successor = self.is_resumed() && facts.pools.get(pool).is_none_or(|it| it.min_size > 1);
+            let awaits_successor =
+                self.is_resumed() && facts.pools.get(pool).is_none_or(|it| it.min_size > 1);
             if let Some(node) = last
                 && !awaits_successor
                 && facts.status.pool(pool).filter(is_in_service).count() == 1

@@ -64,8 +64,13 @@ async fn each_change_is_previewed_confirmed_and_printed_as_json() {
 
     let upgraded = run_for_json(&shell, "gateway upgrade maas-gateway --dry-run").await;
     assert_eq!(upgraded["updates"], Value::Array(Vec::new()));
-    shell.write("limited.yaml", &(shell.read("cluster.yaml") + "\nmax_lost: 1\n"));
-    let refusal = shell.fail("replace limited.yaml --pool workers --yes --approve-repave").await;
+    shell.write(
+        "limited.yaml",
+        &(shell.read("cluster.yaml") + "\nmax_lost: 1\n"),
+    );
+    let refusal = shell
+        .fail("replace limited.yaml --pool workers --yes --approve-repave")
+        .await;
     assert!(refusal.contains("TOO_MANY_LOST"), "{refusal}");
     let refusal = shell.fail("scale lab 1 --yes --max-lost 0").await;
     assert!(refusal.contains("TOO_MANY_LOST"), "{refusal}");

@@ -177,7 +177,9 @@ async fn timeout_beside_a_dead_worker_leads_to_replace() {
     lab.fields["tags"] = json!(["team:shop"]);
     let plan = lab.driver.preview(&lab.document()).await.unwrap().plan;
     assert!(plan.duration_p90_s < 600, "{plan}");
-    let mut edit = lab.driver.apply(&lab.document(), &lifecycle_driver::ApplyOptions::new());
+    let mut edit = lab
+        .driver
+        .apply(&lab.document(), &lifecycle_driver::ApplyOptions::new());
     while let Some(event) = edit.next().await {
         assert!(!event.to_string().contains("available nodes"), "{event}");
     }
@@ -193,7 +195,12 @@ async fn document_limits_a_replacement_in_the_bindings() {
     let refusal = driver.start("replace", &call).unwrap().finish().await;
     assert_eq!(refusal.unwrap_err().code(), "TOO_MANY_LOST");
     call["arguments"]["max_lost"] = json!("100%");
-    driver.start("replace", &call).unwrap().finish().await.unwrap();
+    driver
+        .start("replace", &call)
+        .unwrap()
+        .finish()
+        .await
+        .unwrap();
 }
 
 #[tokio::test(start_paused = true)]
