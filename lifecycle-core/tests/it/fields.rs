@@ -56,7 +56,9 @@ fn different_value(field: &str, value: &Value) -> Value {
         ("effect", _) => json!("NoExecute"),
         ("schedule", _) => json!("7 7 * * *"),
         ("include_cluster_resources", _) => json!("always"),
-        ("description" | "uid" | "tag" | "prefix" | "value" | "spread_by", _) => json!("other"),
+        ("description" | "project" | "uid" | "tag" | "prefix" | "value" | "spread_by", _) => {
+            json!("other")
+        }
         ("min_size" | "max_size" | "min_disk_gb" | "node_repave_interval_s", _) => json!(700),
         (_, Value::Bool(value)) => json!(!value),
         (_, Value::Number(number)) => json!(number.as_u64().unwrap() + 1),

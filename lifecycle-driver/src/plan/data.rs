@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::line::LineKind;
-use super::render::PlanView;
 
 const ARROW: &str = " → ";
 
@@ -87,35 +86,26 @@ impl DiffEntry {
     }
 }
 
-impl PlanView {
-    /// Lists the candidates of each pool that loses nodes.
-    pub(super) fn name_removed_nodes(&mut self, pools: &BTreeMap<String, Vec<String>>) {
-        for entry in self
-            .diff
-            .iter_mut()
-            .filter(|entry| entry.action == "remove")
-        {
-            if let Some(names) = entry
-                .subject
-                .strip_prefix("pool ")
-                .and_then(|pool| pools.get(pool))
-            {
-                entry.machines = Some(names.clone());
-            }
-        }
+impl PlanData {
+    pub(super) const fn new([add, replace, remove]: [usize; 3], diff: Vec<DiffEntry>) -> Self {
+        let totals = Totals {
+            add,
+            replace,
+            remove,
+        };
+        Self { totals, diff }
     }
+}
 
-    /// Returns the totals, and every change without shortened lists.
-    #[must_use]
-    pub fn to_data(&self) -> PlanData {
-        let [add, replace, remove] = self.counts;
-        PlanData {
-            totals: Totals {
-                add,
-                replace,
-                remove,
-            },
-            diff: self.diff.clone(),
+/// Lists the candidates of each pool that loses nodes.
+pub(super) fn name_removed_nodes(diff: &mut [DiffEntry], pools: &BTreeMap<String, Vec<String>>) {
+    for entry in diff.iter_mut().filter(|entry| entry.action == "remove") {
+        if let Some(names) = entry
+            .subject
+            .strip_prefix("pool ")
+            .and_then(|pool| pools.get(pool))
+        {
+            entry.machines = Some(names.clone());
         }
     }
 }

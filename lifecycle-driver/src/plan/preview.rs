@@ -212,7 +212,7 @@ impl ClusterPreview {
 
         view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
-        view.name_removed_nodes(&self.removes);
+        super::data::name_removed_nodes(&mut view.diff, &self.removes);
         let has_remaining_nodes = self.feasible && self.add_remaining_nodes(&mut view, &pools);
         if pools.is_empty() && !has_remaining_nodes {
             view.summary = match (self.is_new, &*self.changes, self.unfinished) {

@@ -9,7 +9,7 @@ use lifecycle_core::{PackValueChange, Plan, arg, duration_text};
 use sdk_transport::Suggestion;
 use sdk_transport::text::{OneLine, into_one_line};
 
-use super::data::DiffEntry;
+use super::data::{DiffEntry, PlanData};
 use super::format_count;
 use super::line::{Line, LineKind};
 use super::operation_plan::{OperationPlan, PoolTurnover};
@@ -335,6 +335,12 @@ impl PlanView {
         }
 
         self
+    }
+
+    /// Returns the totals, and every change without shortened lists.
+    #[must_use]
+    pub fn to_data(&self) -> PlanData {
+        PlanData::new(self.counts, self.diff.clone())
     }
 
     /// Gives access to the problems, so that a front end can say where they are.

@@ -56,6 +56,7 @@ enums! {
 // Options of the drivers, the engine and connections.
 family! {
     [Default]
+    driver::ApplyOptions, driver::SetOptions,
     driver::ReadOptions, driver::ReplaceOptions, driver::RunOptions, driver::WatchOptions, pools::AdoptOptions,
     pools::RepairOptions, pools::ServiceOptions, lifecycle::PreviewOptions, lifecycle::RolloutOptions,
     palette_maas::WaitOptions, palette_maas::TlsOptions, palette_maas::RetryPolicy,
@@ -77,7 +78,7 @@ family! {
     driver::ManagementCluster, driver::ObservedCondition, driver::ObservedMachine, driver::ObservedNode,
     driver::OperationUpdate<()>, driver::Preflight, driver::Problem, driver::ProfileChange, driver::ProfilePreview,
     driver::Remainder, driver::RepairStatus, driver::Resource, driver::SavedPlan, driver::SetCheck, driver::SetOutcome,
-    driver::RemainingWork,
+    driver::RemainingWork, driver::NodeFault,
     driver::ReplacedNodes, driver::SetPreview, driver::Status, driver::UnreadyPack, pools::AdoptedMachines, pools::AdoptionPreview,
     pools::AppliedPools, pools::DisownPreview, pools::DisownedMachines, pools::PoolsPreview, pools::ReleasedPools,
     pools::RepairPreview, pools::RepairedMachines, pools::ServicePreview, pools::ServicedPools, pools::UnhealthyMachine,
