@@ -194,7 +194,7 @@ async fn all_supported_field_changes_converge_in_one_update() {
         let last = &events[events.len().saturating_sub(30)..];
         panic!("{error}\n{last:#?}")
     });
-    assert_eq!(updated.changes.len(), 13, "{:?}", updated.changes);
+    assert_eq!(updated.changes.len(), 14, "{:?}", updated.changes);
     let again = fixture.driver.preview(&document).await.unwrap();
     assert_eq!(again.changes, []);
 }
