@@ -40,7 +40,10 @@ pub(super) async fn apply(
     document: &AnyDocument,
     options: &ApplyOptions,
 ) -> Result<(), Error> {
-    driver.apply(document, options)?.await.map(drop)
+    // Machine pools have no approvals, and reject the option.
+    let mut options = options.clone();
+    options.approve_repave = options.approve_repave.filter(|_| document.pools().is_err());
+    driver.apply(document, &options)?.await.map(drop)
 }
 
 impl Target<'_> {
@@ -50,7 +53,8 @@ impl Target<'_> {
         apply_patch(&mut document, changes);
         let document = AnyDocument::parse(&document.to_string(), &self.file).ok()?;
         let preview = self.driver.preview(&document).await.ok()?;
-        (preview.feasible() && preview.has_work()).then_some(document)
+        let lacks_secret = preview.to_string().contains("`apply` fails without it");
+        (preview.feasible() && preview.has_work() && !lacks_secret).then_some(document)
     }
 
     /// Returns changes that give each field of `edit` neither its present value nor its new one.
