@@ -98,7 +98,7 @@ impl Target<'_> {
             return Ok(false);
         };
         let before = self.state(earlier.name()).await;
-        let approved = ApplyOptions::new().approve_repave(true);
+        let approved = ApplyOptions::new().approve_repave(edited.pools().is_err());
         self.apply_edit(&edited, &approved, is_halfway).await?;
 
         let preview = self
