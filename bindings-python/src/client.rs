@@ -25,11 +25,9 @@ use serde_json::Value;
 use tokio::sync::watch;
 
 use crate::{
+    arguments::{argument_to_json, kwargs_to_json, python_to_json},
     call::{PreparedCall, ProgressChannel},
-    data::{
-        IntoPython, argument_to_json, extract_duration, extract_string, kwargs_to_json,
-        python_to_json, type_name,
-    },
+    data::{IntoPython, extract_duration, extract_string, type_name},
     error::to_py_err,
     hints::blocking_name,
     list::new_list,

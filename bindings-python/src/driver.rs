@@ -11,8 +11,9 @@ use pyo3::prelude::*;
 use sdk_transport::{Error, ErrorKind, input::Quoting};
 
 use crate::{
+    arguments::{from_python, python_to_json},
     client::{ApiClient, Client},
-    data::{IntoPython, extract_duration, extract_string, from_python, python_to_json},
+    data::{IntoPython, extract_duration, extract_string},
     error::to_py_err,
     operation::{JsonText, Operation, run_call},
     secret::Secret,

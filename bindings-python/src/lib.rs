@@ -4,11 +4,12 @@
 //!
 //! - [`client`], [`pages`]: dispatch API calls by name.
 //! - [`model`], [`places`], [`list`], [`secret`]: expose responses as Python objects.
-//! - [`data`], [`expansion`]: convert plain values between Python and Rust.
+//! - [`arguments`], [`data`], [`expansion`]: convert plain values between Python and Rust.
 //! - [`call`], [`runtime`]: handle blocking and asyncio calls, cancellation and forks.
 //! - [`error`], [`hints`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
 //! - [`lifecycle`], [`driver`], [`testbed`]: bind the engine, the driver and the simulator.
 
+mod arguments;
 mod call;
 mod client;
 mod data;

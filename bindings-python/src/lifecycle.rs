@@ -9,7 +9,8 @@ use sdk_transport::{Error, input::Quoting};
 use serde::de::DeserializeOwned;
 
 use crate::{
-    data::{from_python, python_to_json, to_python},
+    arguments::{from_python, python_to_json},
+    data::to_python,
     error::to_py_err,
 };
 

@@ -30,7 +30,8 @@ use serde::{
 use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
-    data::{python_to_json, to_datetime, to_python},
+    arguments::python_to_json,
+    data::{to_datetime, to_python},
     error::to_py_err,
     places::FieldRanges,
     plain_data::parse_plain_data,

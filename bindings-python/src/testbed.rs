@@ -18,8 +18,9 @@ use testbed::{Fault, SimClock};
 
 use crate::test_isolation;
 use crate::{
+    arguments::from_python,
     call::{PreparedCall, ProgressChannel, ready_coroutine},
-    data::{extract_duration, extract_string, from_python, to_datetime, to_python, type_name},
+    data::{extract_duration, extract_string, to_datetime, to_python, type_name},
     error::to_py_err,
     runtime::{ProcessLocal, runtime},
 };
