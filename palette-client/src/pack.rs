@@ -564,9 +564,47 @@ pub const MASK: &str = "********";
 
 /// Returns whether a pack's YAML values contain [`MASK`] as a value. Do not send such values back to Palette.
 pub fn has_masked_value(values: &str) -> bool {
-    let lines = values
+    let mut lines = values
         .lines()
         .filter(|line| !line.trim_start().starts_with('#'));
-    let mut words = lines.flat_map(|line| line.split([' ', '"', '\'', ',', '[', ']', '}', '=']));
-    values.contains(MASK) && words.any(|word| word == MASK)
+    let has_mask = |line: &str| {
+        let mut masks = line.match_indices(MASK);
+        masks.any(|(at, _)| is_whole_value(&line[..at], &line[at + MASK.len()..]))
+    };
+    values.contains(MASK) && lines.any(has_mask)
+}
+
+/// Whether the text between these parts of a line is a value, and not the decoration of a banner.
+fn is_whole_value(before: &str, after: &str) -> bool {
+    let key = before.trim_end_matches([' ', '"', '\'']);
+    let starts = key.is_empty() || key.ends_with([':', '-', '=', '[', ',']);
+    let rest = after.trim_start();
+    let ends = rest.is_empty() || rest.starts_with(['"', '\'', ',', ']', '}', '#']);
+    starts && (ends || before.ends_with('=') && after.starts_with(' '))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::has_masked_value;
+
+    #[test]
+    fn only_a_whole_value_is_a_mask() {
+        for masked in [
+            "password: ********",
+            "password: '********' # set by the operator",
+            "users: [{name: eve, password: \"********\"}]",
+            "tokens:\n  - ********\r\n",
+            "key: |\n  ********\n",
+            "command: run --token=******** --verbose",
+        ] {
+            assert!(has_masked_value(masked), "{masked}");
+        }
+        for text in [
+            "banner: \"******** Authorized use only ********\"",
+            "motd: |\n  ******** Welcome ********\n  ****************\n",
+            "# password: ********",
+        ] {
+            assert!(!has_masked_value(text), "{text}");
+        }
+    }
 }

@@ -10,6 +10,8 @@ use crate::{
     Variable,
 };
 
+const SCOPE_ANNOTATION: &str = "scope";
+
 impl ClusterHandle {
     /// Returns the request with what the cluster has set in the profiles that it updates, and records their baselines.
     pub(crate) async fn complete_profiles(
@@ -35,18 +37,13 @@ impl ClusterHandle {
             offered.name = profile.metadata.name;
 
             let old_uid = requested.replaces.as_ref().unwrap_or(&offered.uid);
-            let mut attached = cluster.profiles().iter();
-            let other_version = || {
-                cluster.profiles().iter().find(|copy| {
-                    copy.name == offered.name
-                        && copy.kind == offered.kind
-                        && requested.replaces.is_none()
-                })
-            };
-            if let Some(copy) = attached
-                .find(|copy| copy.uid == *old_uid)
-                .or_else(other_version)
-            {
+            let attached = cluster.profiles();
+            let mut replaced = attached.iter().find(|copy| copy.uid == *old_uid);
+            if replaced.is_none() && requested.replaces.is_none() {
+                let scope = profile.metadata.annotations.get(SCOPE_ANNOTATION);
+                replaced = handle.find_other_version(attached, &offered, scope).await?;
+            }
+            if let Some(copy) = replaced {
                 requested.replaces = Some(copy.uid.clone()).filter(|uid| *uid != offered.uid);
                 handle.keep_variables(copy, requested).await?;
                 handle
@@ -57,6 +54,24 @@ impl ClusterHandle {
         }
         handle.store_baselines(&copies).await?;
         Ok(options)
+    }
+
+    /// A project and its tenant can have unrelated profiles of one name.
+    async fn find_other_version<'a>(
+        &self,
+        attached: &'a [ClusterProfileTemplate],
+        offered: &ClusterProfileTemplate,
+        scope: Option<&String>,
+    ) -> Result<Option<&'a ClusterProfileTemplate>, Error> {
+        for copy in attached {
+            if copy.name == offered.name && copy.kind == offered.kind {
+                let namesake = self.client.cluster_profile(&copy.uid).get().await?;
+                if namesake.metadata.annotations.get(SCOPE_ANNOTATION) == scope {
+                    return Ok(Some(copy));
+                }
+            }
+        }
+        Ok(None)
     }
 
     async fn keep_variables(

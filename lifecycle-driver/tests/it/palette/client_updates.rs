@@ -6,7 +6,7 @@ use palette_client::{
 };
 use serde_json::{Value, json};
 
-use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, nginx};
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, nginx, publish_profile};
 use crate::support::request_history::write_requests;
 
 async fn described(lab: &ProfilesFixture) -> Value {
@@ -94,6 +94,22 @@ async fn another_version_upgrades_a_profile_with_its_variables_and_overrides() {
         json!([pack["tag"], pack["values"], state["variables"]["region"]]),
         json!(["1.13.1", "replicas: 3\n", "east"])
     );
+}
+
+#[tokio::test]
+async fn namesake_of_another_scope_is_attached_beside_a_profile() {
+    let lab = with_ingress(json!({})).await;
+    let packs =
+        json!([{"name": "site", "type": "manifest", "values": "banner: '******** Hi ********'\n"}]);
+    let namesake = publish_profile(&lab.palette.tenant(), "ingress@2.0.0", packs).await;
+    let cluster = lab.palette.cluster("shop");
+    let request = ProfilesOptions::new(ProfileOptions::new(&namesake));
+    cluster.update_profiles(&request).await.unwrap();
+
+    let stored = cluster.get().await.unwrap();
+    let attached = stored.profiles().iter().filter(|it| it.name == "ingress");
+    let versions = Vec::from_iter(attached.map(|it| &it.profile_version));
+    assert_eq!(versions, ["1.0.0", "2.0.0"]);
 }
 
 #[tokio::test]
