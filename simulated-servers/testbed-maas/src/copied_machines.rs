@@ -10,9 +10,12 @@ use super::status::Status;
 /// The number of machines that fit in the recorded subnets. For more machines, the subnets are widened.
 const RECORDED_SUBNET_CAPACITY: usize = 200;
 
+/// The number of recorded zones without a spare for a control plane.
+const MAX_SPARES: usize = 2;
+
 impl State {
-    /// Copies Ready machines until the region has `wanted` machines.
-    pub(crate) fn add_machines(&mut self, wanted: usize) {
+    /// Copies Ready machines until the region has `wanted` machines, including its spares for a control plane.
+    pub(crate) fn add_machines(&mut self, wanted: usize, has_spares: bool) {
         let machines = self.nodes.iter().filter(|node| node.is_machine());
         let present = machines.count();
         let is_free = |node: &&Node| {
@@ -22,8 +25,15 @@ impl State {
         };
         let originals: Vec<Node> = self.nodes.iter().filter(is_free).cloned().collect();
         for (original, number) in originals.iter().cycle().zip(present + 1..=wanted) {
+            let room = wanted - number;
+            if has_spares && room < MAX_SPARES && room < self.zones_without_spare().len() {
+                break;
+            }
             let copy = self.copy_machine(original, number);
             self.nodes.push(copy);
+        }
+        if has_spares {
+            self.add_control_plane_spares();
         }
         if wanted > RECORDED_SUBNET_CAPACITY {
             for subnet in self.objects_of_mut(&SUBNET) {
@@ -33,31 +43,39 @@ impl State {
         }
     }
 
-    /// Adds a large machine to each zone in which the default resource pool has only one for a control plane.
-    ///
-    /// An update binds each new control-plane node to a zone, so the recorded machines leave it no spare in two zones.
-    pub(crate) fn add_control_plane_spares(&mut self) {
-        let is_suitable = |node: &&Node| {
+    fn control_plane_candidates(&self) -> impl Iterator<Item = &Node> {
+        self.nodes.iter().filter(|node| {
             node.is_machine()
                 && node.status() == Status::Ready
                 && self.pool_name(node) == "default"
                 && node.number_field("cpu_count") >= 4.0
-        };
-        let suitable: Vec<Node> = self.nodes.iter().filter(is_suitable).cloned().collect();
-        let Some(large) = suitable.iter().find(|node| node.hostname() == "node19") else {
+        })
+    }
+
+    /// Returns the zones in which the default resource pool has only one machine for a control plane.
+    fn zones_without_spare(&self) -> Vec<u64> {
+        let zones = Vec::from_iter(self.control_plane_candidates().map(|node| node.zone));
+        let is_single = |zone: &&_| zones.iter().filter(|other| other == zone).nth(1).is_none();
+        zones.iter().filter(is_single).copied().collect()
+    }
+
+    /// Adds a large machine to each zone without a spare.
+    ///
+    /// An update binds each new control-plane node to a zone, so the recorded machines leave it no spare in two zones.
+    fn add_control_plane_spares(&mut self) {
+        let is_large = |node: &&Node| node.hostname() == "node19";
+        let Some(large) = self.control_plane_candidates().find(is_large).cloned() else {
             return;
         };
 
         // New objects keep the IDs that they get in the recorded region, to which stored data refers.
         let ahead = self.sequences.far_ahead();
         let recorded = std::mem::replace(&mut self.sequences, ahead);
-        for zone in suitable.iter().map(|node| node.zone) {
-            if suitable.iter().filter(|it| it.zone == zone).count() == 1 {
-                let number = self.nodes.iter().filter(|node| node.is_machine()).count() + 1;
-                let mut spare = self.copy_machine(large, number);
-                spare.zone = zone;
-                self.nodes.push(spare);
-            }
+        for zone in self.zones_without_spare() {
+            let number = self.nodes.iter().filter(|node| node.is_machine()).count() + 1;
+            let mut spare = self.copy_machine(&large, number);
+            spare.zone = zone;
+            self.nodes.push(spare);
         }
         self.sequences = recorded;
     }

@@ -300,10 +300,7 @@ impl State {
 
         state.init_id_sequences();
         state.rebuild_recorded_results();
-        state.add_machines(beginning.machines);
-        if beginning.healthy && is_recorded {
-            state.add_control_plane_spares();
-        }
+        state.add_machines(beginning.machines, beginning.healthy && is_recorded);
         state.start_release_timeouts();
         state.initial_uris = state.object_uris();
         Ok(state)

@@ -551,6 +551,15 @@ async fn machine_list_reflects_changes_since_the_previous_request() {
 }
 
 #[tokio::test]
+async fn spares_of_a_healthy_region_count_towards_its_machines() {
+    for count in [42, 45, 50, 60] {
+        let builder = Testbed::builder().healthy(true).machines(count);
+        let testbed = builder.start().await.expect("testbed");
+        assert_eq!(testbed.region().machines().len(), count);
+    }
+}
+
+#[tokio::test]
 async fn generated_machines_have_unique_ids_hostnames_and_macs() {
     let testbed = Testbed::builder()
         .machines(200)
