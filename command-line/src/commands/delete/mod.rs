@@ -3,8 +3,6 @@
 mod front_end;
 mod targets;
 
-use std::path::{Path, PathBuf};
-
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyOutcome, DocumentKind as Kind};
@@ -23,7 +21,7 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::allowed_risks::AllowArgs;
 use crate::input::deletion_operands::RequestedDeletion;
-use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path};
+use crate::input::documents::FilenameArgs;
 use crate::input::saved_plan::{PlanFileArgs, PlanOutputArgs};
 use crate::input::schedule::ScheduleArgs;
 use crate::input::timeout::TimeoutArgs;
@@ -79,24 +77,7 @@ pub(crate) async fn run(
 ) -> Result<(), ExitReason> {
     let file = arguments.output.prepare()?;
     let requested = arguments.requested_deletions(invocation).await?;
-    // An operand that is not a file may be a kind, or the name of both a resource and a directory.
-    let shape = match &*arguments.filename_args.filename {
-        _ if requested.len() > 1 => Shape::List,
-        [] if arguments
-            .name
-            .iter()
-            .all(|name| is_resource_name_not_file_path(name)) =>
-        {
-            Shape::OneOrList
-        }
-        files => Shape::of_operands(
-            arguments
-                .name
-                .iter()
-                .map(Path::new)
-                .chain(files.iter().map(PathBuf::as_path)),
-        ),
-    };
+    let shape = arguments.output_shape(requested.len());
     if arguments.dry_run || file.is_some() {
         return print_dry_run(invocation, &arguments, requested, file, shape).await;
     }

@@ -1,5 +1,7 @@
 //! Resolves the operands of `delete` to resources and their drivers.
 
+use std::path::{Path, PathBuf};
+
 use lifecycle_driver::any::{AnyDriver, AnyOutcome, DocumentKind as Kind};
 use lifecycle_driver::pools::PoolDriver;
 use lifecycle_driver::stepwise::DeletionTarget;
@@ -15,9 +17,10 @@ use crate::context::api_clients;
 use crate::input::deletion_operands::{
     RequestedDeletion, leading_kind_word, read_leading_kind, read_requested_deletions,
 };
+use crate::input::documents::is_resource_name_not_file_path;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::invocation::Invocation;
-use crate::output::document_results::DocumentResult;
+use crate::output::document_results::{DocumentResult, Shape};
 
 /// If any target cannot be identified, returns a failure for every target, so that a typo deletes nothing.
 pub(super) async fn reject_unresolved_targets(
@@ -116,6 +119,26 @@ impl DeleteArguments {
             ));
         }
         Ok(requested)
+    }
+
+    /// Returns the shape of the output for this many requested deletions.
+    pub(super) fn output_shape(&self, count: usize) -> Shape {
+        let has_kind = leading_kind_word(&self.name, &self.filename_args).is_some();
+        let names = &self.name[usize::from(has_kind)..];
+        let files = &self.filename_args.filename;
+        if count > 1 {
+            return Shape::List;
+        }
+        // A resource can have the name of a directory.
+        if files.is_empty()
+            && names
+                .iter()
+                .all(|name| is_resource_name_not_file_path(name))
+        {
+            return Shape::OneOrList;
+        }
+        let files = files.iter().map(PathBuf::as_path);
+        Shape::of_operands(names.iter().map(Path::new).chain(files))
     }
 
     /// If a resource of another kind has the name of a missing target, says how to delete that resource.

@@ -48,6 +48,16 @@ async fn directory_with_one_document_gives_a_list_of_plans_as_data() {
     assert_eq!(removal["count"], 1);
     assert_eq!(removal["machines"].as_array().unwrap().len(), 2, "{plan}");
 
+    for target in [
+        "shop",
+        "site/shop.yaml",
+        "cluster shop",
+        "cluster site/shop.yaml",
+    ] {
+        let deletion = run_for_json(&shell, &format!("delete {target} --dry-run")).await;
+        assert_eq!(deletion["name"], "shop", "{target}");
+    }
+
     // The printed list is also a saved plan.
     shell.write(
         "plan.json",
