@@ -6,7 +6,7 @@ use call_definitions::data;
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::spec::ignored_fields::ignored_cluster_values;
 use lifecycle_core::{
-    Code, Finding, IsCancelled, ManagedBy, Plan, Refusal, Scenario, Severity, Verb, WorldSource,
+    Code, Finding, IsCancelled, ManagedBy, Plan, Refusal, Scenario, Severity, WorldSource,
     cluster_pool_key,
 };
 use sdk_transport::Error;
@@ -180,11 +180,8 @@ fn ignored_value_errors(
             before.control_plane.name == name || before.workers.iter().any(|pool| pool.name == name)
         },
         releases_nodes_of: &|name| {
-            let key = cluster_pool_key(&after.name, name);
-            let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
-            actions.any(|action| {
-                matches!(action.verb, Verb::Release { .. }) && action.pool() == Some(&key)
-            })
+            let pools = PoolTurnover::of_plan(plan);
+            pools.get(name).is_some_and(|pool| pool.leaving > 0)
         },
     };
     refuse_ignored_values(&values, Some(&cluster))

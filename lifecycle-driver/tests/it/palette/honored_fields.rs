@@ -7,6 +7,7 @@ use lifecycle_driver::{ApplyOptions, ClusterDocument};
 use palette_client::{NodePoolUpdate, UpdateStrategyType};
 use serde_json::{Value, json};
 
+use crate::support::fleet::{clusters, to_set};
 use crate::support::profiles_fixture::{
     ProfilesFixture, assert_contains, gateway_with, infra_packs, nginx,
 };
@@ -67,6 +68,21 @@ async fn ignored_value_is_refused_when_it_is_new() {
     lab.fields["workers"][0]["erase"] = "quick".into();
     lab.assert_refused("`erase` of pool \"workers\" has no effect")
         .await;
+}
+
+#[test]
+fn offline_plan_refuses_an_ignored_erasure_only_for_a_release() {
+    let with_workers = |size| {
+        let mut documents = clusters(1, size, "1.0.0");
+        documents[0]["workers"][0]["erase"] = "quick".into();
+        to_set(&documents)
+    };
+    let plan = |size| with_workers(size).plan_change_from(&with_workers(2), None);
+    assert!(plan(3).unwrap().feasible);
+    assert_contains(
+        plan(1).unwrap(),
+        &["`erase` of pool \"workers\" has no effect"],
+    );
 }
 
 #[tokio::test]
