@@ -21,7 +21,7 @@ done
 "$work/libmaas/bin/pip" install --quiet --disable-pip-version-check python-libmaas==0.6.8
 (cd bindings-node && npm ci --no-audit --no-fund --loglevel=error && bash build.sh --profile from-source)
 
-for script in bindings-python/bench_{plans,waits}.py; do
+for script in bindings-python/bench_{decide,plans,waits}.py; do
     "$work/ours/bin/python" "$script" || status=1
     if [ -n "${BASELINE_PYTHON:-}" ]; then
         echo "with $BASELINE_PYTHON:"
@@ -35,6 +35,6 @@ clients=$root/maas-client/benches/clients
 BENCH_PYTHON="$work/ours/bin/python $clients/with_palette_maas.py" BENCH_NODE="node $clients/with_palette_maas.mjs" \
     BENCH_LIBMAAS="$work/libmaas/bin/python $clients/with_libmaas.py" \
     bench clients
-bench cluster_waits waiting pool_growth pools region_load sets
+bench cluster_waits waiting pool_growth pools region_load sets set_growth
 cargo bench --locked --no-fail-fast -p lifecycle-core --bench={engine,plans,search} || status=1
 exit $status

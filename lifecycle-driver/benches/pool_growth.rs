@@ -3,49 +3,25 @@
 //! Everything runs on one thread, so the simulator's share can be subtracted.
 #![allow(clippy::unwrap_used, missing_docs)]
 
+mod stopwatch;
 #[path = "../tests/it/support/virtual_network.rs"]
 #[expect(dead_code, reason = "the tests use the rest")]
 mod virtual_network;
 
-use std::future::poll_fn;
-use std::pin::pin;
 use std::process::ExitCode;
-use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use bytes::Bytes;
-use http::{Request, Response};
 use lifecycle_driver::{PoolDriver, PoolsDocument};
-use sdk_transport::{BodyStream, Clock, Transport, TransportError};
+use sdk_transport::Clock;
 use serde_json::json;
 use testbed::Testbed;
+
+use self::stopwatch::{Stopwatch, TimedTransport};
 
 const POOL_SIZE: usize = 3;
 /// Spare machines, and machines of other users.
 const OTHER_MACHINES: usize = 40;
 const MAX_GROWTH: f64 = 15.0;
-
-static SIMULATOR_TIME: Mutex<Duration> = Mutex::new(Duration::ZERO);
-
-async fn count_as_simulator<T>(work: impl Future<Output = T>) -> T {
-    let mut work = pin!(work);
-    poll_fn(|context| {
-        let start = Instant::now();
-        let result = work.as_mut().poll(context);
-        *SIMULATOR_TIME.lock().unwrap() += start.elapsed();
-        result
-    })
-    .await
-}
-
-struct TimedTransport(Arc<dyn Transport>);
-
-#[async_trait::async_trait]
-impl Transport for TimedTransport {
-    async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
-        count_as_simulator(self.0.send(request)).await
-    }
-}
 
 /// Returns the seconds that the driver and the simulator take.
 async fn create(pools: usize) -> (f64, f64) {
@@ -55,28 +31,31 @@ async fn create(pools: usize) -> (f64, f64) {
         .start()
         .await
         .unwrap();
-    let (now, timer) = (testbed.clock(), testbed.clock());
+    let simulator = Stopwatch::default();
+    let (now, timer, stopwatch) = (testbed.clock(), testbed.clock(), simulator.clone());
     let sleep = move |time| {
-        let timer = timer.clone();
-        count_as_simulator(async move { timer.advance(time).await })
+        let (timer, stopwatch) = (timer.clone(), stopwatch.clone());
+        async move { stopwatch.time(timer.advance(time)).await }
     };
     let maas = maas_client::Client::builder(testbed.maas_url())
         .api_key(testbed.maas_api_key().parse().unwrap())
-        .transport(TimedTransport(virtual_network::direct_transport(&testbed)))
+        .transport(TimedTransport(
+            virtual_network::direct_transport(&testbed),
+            simulator.clone(),
+        ))
         .clock(Clock::new(move || now.now(), sleep));
 
     let pool = |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy", "machines": {"resource_pool": ""}});
     let document = json!({"name": "fleet", "pools": Vec::from_iter((0..pools).map(pool))});
     let document = PoolsDocument::parse(&document.to_string(), "pools.json").unwrap();
 
-    *SIMULATOR_TIME.lock().unwrap() = Duration::ZERO;
     let start = Instant::now();
     let applied = PoolDriver::new(maas.build().unwrap())
         .apply(&document)
         .await
         .unwrap();
     assert_eq!(applied.look.nodes.len(), POOL_SIZE * pools);
-    let simulator = SIMULATOR_TIME.lock().unwrap().as_secs_f64();
+    let simulator = simulator.take();
     (start.elapsed().as_secs_f64() - simulator, simulator)
 }
 

@@ -24,6 +24,12 @@ async fn main() -> ExitCode {
     limits.check("requests to plan a further unchanged cluster", plan, 20);
     limits.check("requests to apply it", apply, 60);
 
+    let chains = Box::pin(fleet::requests_in_sequence()).await;
+    for (command, chain) in ["status --machines", "check", "plan"].iter().zip(chains) {
+        let figure = format!("requests in sequence for `{command}` of ten clusters");
+        limits.check(&figure, chain, 25);
+    }
+
     Box::pin(check_listed_machines(limits)).await;
 
     let staged = SetOptions::new().concurrency(5_u32).fail_fast(true);

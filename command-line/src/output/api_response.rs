@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use response_output::{SECRECY_FIELDS, mask_secrets, to_json_list_item};
+use response_output::{SECRECY_FIELDS, mask_secrets, parse_row, to_json_list_item};
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
 use serde_json::Value;
-use serde_json::value::RawValue;
 
 use crate::api::RowFilter;
 use crate::api::machine_display_names::MachineNames;
@@ -307,21 +306,6 @@ impl<'a> ResponsePrinter<'a> {
             _ => self.output.print_text(&self.table_writer.render(rows)),
         }
     }
-}
-
-/// Parses a row. With `needed`, builds only those fields.
-fn parse_row(text: &str, needed: Option<&BTreeSet<String>>) -> Result<Value, Error> {
-    let parse = || match needed {
-        Some(needed) if text.starts_with('{') => {
-            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
-            let fields = fields.into_iter().filter(|(name, _)| needed.contains(name));
-            fields
-                .map(|(name, value)| Ok((name, value.get().parse::<Value>()?)))
-                .collect()
-        }
-        _ => text.parse(),
-    };
-    parse().map_err(|error: serde_json::Error| Error::decode(error.to_string()))
 }
 
 /// Whether the response of a call is printed as a list of rows.

@@ -1,6 +1,28 @@
-//! Formats a JSON list one item at a time.
+//! Parses and formats a JSON list one item at a time.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use sdk_transport::Error;
 use serde_json::Value;
+use serde_json::value::RawValue;
+
+/// Parses a row. With `needed`, builds only those fields.
+///
+/// # Errors
+/// [`Decode`](sdk_transport::ErrorKind::Decode) if the text is not JSON.
+pub fn parse_row(text: &str, needed: Option<&BTreeSet<String>>) -> Result<Value, Error> {
+    let parse = || match needed {
+        Some(needed) if text.starts_with('{') => {
+            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
+            let fields = fields.into_iter().filter(|(name, _)| needed.contains(name));
+            fields
+                .map(|(name, value)| Ok((name, value.get().parse::<Value>()?)))
+                .collect()
+        }
+        _ => text.parse(),
+    };
+    parse().map_err(|error: serde_json::Error| Error::decode(error.to_string()))
+}
 
 /// Returns an item as a pretty-printed list has it between two commas: on a new line, and indented.
 ///

@@ -7,7 +7,7 @@ mod json_list;
 mod secret_masking;
 mod text_masking;
 
-pub use json_list::to_json_list_item;
+pub use json_list::{parse_row, to_json_list_item};
 pub use secret_masking::{
     SECRECY_FIELDS, mask_document_secrets, mask_secrets, mask_url_passwords, reject_masked_urls,
 };

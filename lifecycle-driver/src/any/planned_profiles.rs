@@ -31,7 +31,10 @@ fn usable_in<T: Clone>(profiles: &[Scoped<T>], driver: &Driver) -> Vec<T> {
 
 impl PlannedProfiles {
     /// Adds a profile document. It is skipped if it cannot be applied, which its own plan reports.
-    pub async fn add(&mut self, driver: &AnyDriver, document: &AnyDocument) {
+    ///
+    /// Returns whether the document publishes a version.
+    pub async fn add(&mut self, driver: &AnyDriver, document: &AnyDocument) -> bool {
+        let known = self.unpublished.len();
         if let (AnyDriver::Clusters(driver), Ok(file)) = (driver, document.profile())
             && let Ok(plan) = Box::pin(plan_profile(&driver.context, &file)).await
         {
@@ -49,6 +52,7 @@ impl PlannedProfiles {
                     .extend(has_work.then_some((project, planned)));
             }
         }
+        self.unpublished.len() > known
     }
 
     /// Returns a driver whose checks and previews treat these versions as published. Its operations do not.

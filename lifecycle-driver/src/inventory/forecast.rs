@@ -2,6 +2,7 @@
 //!
 //! Only checks and previews use a forecast. Operations read MAAS itself.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -49,8 +50,8 @@ struct Effects {
     /// The name of the document that allocates each machine.
     allocated: BTreeMap<String, String>,
     released: BTreeSet<String>,
-    /// The moves of the document that is being planned.
-    proposed: Option<MachineMoves>,
+    /// The records of those machines after their moves, so that each is copied only once.
+    moved: BTreeMap<String, Arc<Machine>>,
     /// The names of the gateways that will be running.
     gateways: BTreeSet<String>,
     /// The position of the deletion that removes each cluster, by its UID, and each node, by its name.
@@ -77,7 +78,9 @@ pub(crate) enum Listing {
 struct Lists {
     by_filter: Vec<(MachineFilter, Vec<Machine>)>,
     /// The machines of `resource_pools`, and those that were looked up by their system ID.
-    machines: Vec<Machine>,
+    machines: Vec<Arc<Machine>>,
+    /// The position of each of `machines`, by its system ID.
+    positions: BTreeMap<String, usize>,
     /// How much of each resource pool has been read. An empty name stands for all resource pools.
     resource_pools: BTreeMap<String, Listing>,
 }
@@ -91,7 +94,11 @@ struct Shared {
 
 /// Clones share their state. The default value is for a single document, and forecasts nothing.
 #[derive(Clone, Default)]
-pub(crate) struct Forecast(Option<Arc<Shared>>);
+pub(crate) struct Forecast {
+    shared: Option<Arc<Shared>>,
+    /// The moves of the document that is being planned.
+    proposed: Arc<Mutex<Option<MachineMoves>>>,
+}
 
 impl fmt::Debug for Forecast {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -101,24 +108,47 @@ impl fmt::Debug for Forecast {
 
 impl Forecast {
     pub(crate) fn for_documents(count: usize) -> Self {
-        Self((count > 1).then(Arc::default))
+        Self {
+            shared: (count > 1).then(Arc::default),
+            proposed: Arc::default(),
+        }
     }
 
     pub(crate) fn enabled() -> Self {
-        Self(Some(Arc::default()))
+        Self::for_documents(usize::MAX)
+    }
+
+    /// Returns the forecast for one document, whose moves no other document sees until it is committed.
+    pub(crate) fn draft(&self) -> Self {
+        Self {
+            shared: self.shared.clone(),
+            proposed: Arc::default(),
+        }
+    }
+
+    fn proposed(&self) -> MutexGuard<'_, Option<MachineMoves>> {
+        self.proposed.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns whether the document that is being planned allocates or releases a machine.
+    pub(crate) fn moves_machines(&self) -> bool {
+        let proposed = self.proposed();
+        proposed
+            .as_ref()
+            .is_some_and(|moves| !moves.allocated.is_empty() || !moves.released.is_empty())
     }
 
     /// Returns the cache with which all documents share the responses about users, images, versions and the like.
     pub(crate) fn responses(&self) -> Option<ReadCache> {
-        Some(self.0.as_ref()?.responses.clone())
+        Some(self.shared.as_ref()?.responses.clone())
     }
 
     pub(crate) const fn is_enabled(&self) -> bool {
-        self.0.is_some()
+        self.shared.is_some()
     }
 
     fn effects(&self) -> Option<MutexGuard<'_, Effects>> {
-        let effects = &self.0.as_ref()?.effects;
+        let effects = &self.shared.as_ref()?.effects;
         Some(effects.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
@@ -128,7 +158,7 @@ impl Forecast {
         maas: &Client,
         filter: &MachineFilter,
     ) -> Result<Vec<Machine>, Error> {
-        let Some(shared) = &self.0 else {
+        let Some(shared) = &self.shared else {
             return maas.machines().list(filter).await?.complete();
         };
         let mut lists = shared.lists.lock().await;
@@ -148,8 +178,8 @@ impl Forecast {
         maas: &Client,
         names: &BTreeSet<String>,
         listing: Listing,
-    ) -> Result<Option<Vec<Machine>>, Error> {
-        let Some(shared) = &self.0 else {
+    ) -> Result<Option<Vec<Arc<Machine>>>, Error> {
+        let Some(shared) = &self.shared else {
             return Ok(None);
         };
         let mut lists = shared.lists.lock().await;
@@ -161,7 +191,7 @@ impl Forecast {
                 .await?;
         }
 
-        let is_wanted = |machine: &&Machine| {
+        let is_wanted = |machine: &&Arc<Machine>| {
             names.contains("")
                 || machine
                     .pool
@@ -169,7 +199,7 @@ impl Forecast {
                     .is_some_and(|pool| names.contains(&pool.name))
         };
         let mut machines: Vec<_> = lists.machines.iter().filter(is_wanted).cloned().collect();
-        if let Some(effects) = self.effects() {
+        if let Some(mut effects) = self.effects() {
             for machine in &mut machines {
                 effects.apply_to(machine);
             }
@@ -183,32 +213,25 @@ impl Forecast {
         maas: &Client,
         system_ids: &BTreeSet<String>,
     ) -> Result<Vec<lifecycle_core::Machine>, Error> {
-        let shared = self.0.clone().unwrap_or_default();
+        let shared = self.shared.clone().unwrap_or_default();
         let mut lists = shared.lists.lock().await;
         lists.read_machines(maas, system_ids.clone()).await?;
 
-        let found = lists
-            .machines
-            .iter()
-            .filter(|machine| system_ids.contains(&machine.system_id));
-        Ok(found.map(machine_from_maas).collect())
+        Ok(lists.find(system_ids).map(machine_from_maas).collect())
     }
 
     /// Returns the MAAS users that hold the machines of the set: the caller, and those of the clusters' back ends.
     pub(crate) async fn owners(&self, maas: &Client) -> Result<BTreeSet<String>, Error> {
         let mut owners = BTreeSet::from([maas.whoami().await?.username]);
-        if let Some(shared) = &self.0 {
+        if let Some(shared) = &self.shared {
             let lists = shared.lists.lock().await;
             let effects = shared
                 .effects
                 .lock()
                 .unwrap_or_else(PoisonError::into_inner);
-            let proposed = effects.proposed.iter().flat_map(|moves| &moves.held);
-            let system_ids: BTreeSet<&String> = effects.held.iter().chain(proposed).collect();
-            let held = lists
-                .machines
-                .iter()
-                .filter(|machine| system_ids.contains(&machine.system_id));
+            let proposed = self.proposed();
+            let proposed = proposed.iter().flat_map(|moves| &moves.held);
+            let held = lists.find(effects.held.iter().chain(proposed));
             owners.extend(held.filter_map(|machine| machine.owner.clone()));
         }
         Ok(owners)
@@ -219,7 +242,7 @@ impl Forecast {
         &self,
         maas: &Client,
     ) -> Result<Vec<lifecycle_core::Machine>, Error> {
-        let Some(shared) = &self.0 else {
+        let Some(shared) = &self.shared else {
             return Ok(Vec::new());
         };
         let owners = self.owners(maas).await?;
@@ -229,7 +252,9 @@ impl Forecast {
             .iter()
             .filter(|machine| is_released_by(machine, &owners));
         let unclaimed = releasing.filter(|machine| !self.is_allocated(&machine.system_id));
-        Ok(unclaimed.map(machine_from_maas).collect())
+        Ok(unclaimed
+            .map(|machine| machine_from_maas(machine))
+            .collect())
     }
 
     /// Lets the current document be planned again, with these machines counted as free. Returns the moves of its first
@@ -239,20 +264,18 @@ impl Forecast {
             return MachineMoves::default();
         };
         effects.awaited = system_ids;
-        effects.proposed.take().unwrap_or_default()
+        self.proposed().take().unwrap_or_default()
     }
 
     /// Returns to the moves of an earlier plan of the current document.
     pub(crate) fn restore(&self, moves: MachineMoves) {
-        if let Some(mut effects) = self.effects() {
-            effects.proposed = Some(moves);
-        }
+        *self.proposed() = Some(moves);
     }
 
     /// Records the moves of the document that is being planned. Its own reads do not see them. The first call counts.
     pub(crate) fn propose(&self, moves: impl FnOnce() -> MachineMoves) {
-        if let Some(mut effects) = self.effects() {
-            effects.proposed.get_or_insert_with(moves);
+        if self.is_enabled() {
+            self.proposed().get_or_insert_with(moves);
         }
     }
 
@@ -261,10 +284,13 @@ impl Forecast {
         let Some(mut effects) = self.effects() else {
             return BTreeSet::new();
         };
-        let moves = effects.proposed.take().unwrap_or_default();
+        let moves = self.proposed().take().unwrap_or_default();
         effects.awaited.clear();
         effects.held.extend(moves.held);
 
+        for system_id in moves.allocated.iter().chain(&moves.released) {
+            effects.moved.remove(system_id);
+        }
         for system_id in moves.allocated {
             effects.released.remove(&system_id);
             effects.allocated.insert(system_id, document.to_owned());
@@ -275,7 +301,7 @@ impl Forecast {
 
     /// Describes the machines of a resource pool that earlier documents will allocate, such as `node14 for "web"`.
     pub(crate) async fn describe_allocations(&self, resource_pool: &str) -> Vec<String> {
-        let Some(shared) = &self.0 else {
+        let Some(shared) = &self.shared else {
             return Vec::new();
         };
         let lists = shared.lists.lock().await;
@@ -385,12 +411,13 @@ impl Lists {
         maas: &Client,
         mut system_ids: BTreeSet<String>,
     ) -> Result<(), Error> {
-        for machine in &self.machines {
-            system_ids.remove(&machine.system_id);
+        system_ids.retain(|system_id| !self.positions.contains_key(system_id));
+        if system_ids.is_empty() {
+            return Ok(());
         }
         let listed = self.by_filter.iter().flat_map(|(_, machines)| machines);
         let listed = listed.filter(|machine| system_ids.remove(&machine.system_id));
-        self.machines.extend(listed.cloned());
+        self.add(listed.cloned().collect());
 
         for filter in restrict_filter(MachineFilter::new(), Some(&system_ids)) {
             self.add(maas.machines().list(&filter).await?.complete()?);
@@ -399,39 +426,55 @@ impl Lists {
     }
 
     /// The first record of a machine counts, so that all documents see the same.
-    fn add(&mut self, mut listed: Vec<Machine>) {
-        let known: BTreeSet<&String> = self
-            .machines
-            .iter()
-            .map(|machine| &machine.system_id)
-            .collect();
-        listed.retain(|machine| !known.contains(&machine.system_id));
-        self.machines.extend(listed);
+    fn add(&mut self, listed: Vec<Machine>) {
+        for machine in listed {
+            if let Entry::Vacant(entry) = self.positions.entry(machine.system_id.clone()) {
+                entry.insert(self.machines.len());
+                self.machines.push(Arc::new(machine));
+            }
+        }
+    }
+
+    /// Returns those of the machines that have been read, in the order of their lists.
+    fn find<'a>(
+        &self,
+        system_ids: impl IntoIterator<Item = &'a String>,
+    ) -> impl Iterator<Item = &Machine> {
+        let system_ids = system_ids.into_iter();
+        let positions: BTreeSet<_> = system_ids.filter_map(|id| self.positions.get(id)).collect();
+        positions.into_iter().map(|index| &*self.machines[*index])
     }
 }
 
 impl Effects {
-    fn apply_to(&self, machine: &mut Machine) {
-        if self.allocated.contains_key(&machine.system_id) {
-            machine.status = NodeStatus::Allocated;
-            machine
-                .tag_names
-                .retain(|tag| !tag.starts_with(RESERVING_TAG));
-        }
-
+    fn apply_to(&mut self, machine: &mut Arc<Machine>) {
+        let system_id = &machine.system_id;
         // MAAS may delete a virtual machine when it is released.
-        if machine.pod.is_some() {
-            return;
+        let may_return = machine.pod.is_none();
+        let is_released = may_return && self.released.contains(system_id);
+        let is_awaited = may_return && self.awaited.contains(system_id);
+
+        if is_released || self.allocated.contains_key(system_id) {
+            let moved = self.moved.entry(system_id.clone());
+            *machine = Arc::clone(moved.or_insert_with(|| after_move(machine, is_released)));
         }
-        if self.released.contains(&machine.system_id) {
-            set_free(machine);
-            machine
-                .tag_names
-                .retain(|tag| !tag.starts_with(RESERVING_TAG));
-        } else if self.awaited.contains(&machine.system_id) {
-            set_free(machine);
+        if is_awaited {
+            set_free(Arc::make_mut(machine));
         }
     }
+}
+
+fn after_move(machine: &Machine, is_released: bool) -> Arc<Machine> {
+    let mut machine = machine.clone();
+    machine
+        .tag_names
+        .retain(|tag| !tag.starts_with(RESERVING_TAG));
+    if is_released {
+        set_free(&mut machine);
+    } else {
+        machine.status = NodeStatus::Allocated;
+    }
+    Arc::new(machine)
 }
 
 /// Another user's machine may be stuck, or may go straight back to that user.

@@ -15,6 +15,7 @@ pub(crate) mod visibility;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use ipnet::IpNet;
 use lifecycle_core::spec::{ClusterDocument, subnet_id};
@@ -137,7 +138,7 @@ impl MaasInventory {
             !machine.tag_names.is_empty()
                 && may_be_allocated(convert_machine_status(machine.status))
         });
-        let tagged = tagged.map(machine_from_maas).collect();
+        let tagged = tagged.map(|machine| machine_from_maas(machine)).collect();
 
         let boot_subnets = find_boot_subnets(&plan, listed.as_deref().unwrap_or_default());
         let undeployable = match &listed {
@@ -149,7 +150,9 @@ impl MaasInventory {
             let deployable = machines
                 .iter()
                 .filter(|machine| is_deployable(&machine.hostname));
-            deployable.map(to_pool_candidate).collect::<Vec<_>>()
+            deployable
+                .map(|machine| to_pool_candidate(machine))
+                .collect::<Vec<_>>()
         });
 
         let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
@@ -222,7 +225,10 @@ impl MaasInventory {
     }
 }
 
-fn find_boot_subnets(spec: &ClusterSpec, machines: &[maas_client::Machine]) -> BTreeSet<IpNet> {
+fn find_boot_subnets(
+    spec: &ClusterSpec,
+    machines: &[Arc<maas_client::Machine>],
+) -> BTreeSet<IpNet> {
     let pools = spec.pools().filter(|pool| pool.size > 0);
     let constraints: Vec<PoolSpec> = pools
         .map(|pool| least_sent_constraints(pool, spec.managed_by))
@@ -254,10 +260,11 @@ fn find_boot_subnets(spec: &ClusterSpec, machines: &[maas_client::Machine]) -> B
 async fn find_undeployable_machines(
     maas: &maas_client::Client,
     document: &ClusterDocument,
-    machines: &[maas_client::Machine],
+    machines: &[Arc<maas_client::Machine>],
 ) -> Result<Vec<(String, String)>, Error> {
     let free = machines
         .iter()
+        .map(|machine| &**machine)
         .filter(|machine| machine.status == NodeStatus::Ready);
     if free.clone().next().is_none() {
         return Ok(Vec::new());
@@ -347,7 +354,10 @@ pub(crate) async fn list_candidate_machines(
 ) -> Result<Vec<Machine>, Error> {
     let cache = MachineListCache::default();
     let listed = list_resource_pool_machines(maas, spec, known_pools, &cache, forecast).await?;
-    let mut machines: Vec<Machine> = listed.iter().map(to_pool_candidate).collect();
+    let mut machines: Vec<Machine> = listed
+        .iter()
+        .map(|machine| to_pool_candidate(machine))
+        .collect();
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
         let mut hosts = usable_vm_hosts(maas, &hosts).await?;
@@ -364,7 +374,7 @@ async fn list_resource_pool_machines(
     known_pools: &[String],
     cache: &MachineListCache,
     forecast: &Forecast,
-) -> Result<Vec<maas_client::Machine>, Error> {
+) -> Result<Vec<Arc<maas_client::Machine>>, Error> {
     let mut wanted: BTreeSet<_> = spec
         .pools()
         .map(|pool| pool.resource_pool.clone())
@@ -386,7 +396,8 @@ async fn list_resource_pool_machines(
     } else {
         MachineFilter::new().pool(wanted.into_iter().collect::<Vec<_>>())
     };
-    cache.list(maas, filter).await
+    let machines = cache.list(maas, filter).await?;
+    Ok(machines.into_iter().map(Arc::new).collect())
 }
 
 fn to_pool_candidate(machine: &maas_client::Machine) -> Machine {

@@ -1,6 +1,6 @@
 //! [`DocumentSet`]: distinct documents, in the order in which they are applied.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use lifecycle_core::PoolSpec;
@@ -192,7 +192,7 @@ pub(super) fn uses_profile(cluster: &AnyDocument, profile: &AnyDocument) -> bool
         .any(|name| *name == profile.name)
 }
 
-pub(super) fn uses_gateway(cluster: &AnyDocument, gateway: &AnyDocument) -> bool {
+fn uses_gateway(cluster: &AnyDocument, gateway: &AnyDocument) -> bool {
     let (Described::Cluster(cluster), Described::Gateway(gateway)) =
         (&cluster.described, &gateway.described)
     else {
@@ -200,6 +200,27 @@ pub(super) fn uses_gateway(cluster: &AnyDocument, gateway: &AnyDocument) -> bool
     };
     let mut accounts = cluster.cloud_account.iter();
     accounts.any(|account| account.gateway == gateway.name)
+}
+
+/// Returns, for each document, the positions of the earlier profiles and gateways that it uses.
+pub(super) fn list_dependencies<'a>(
+    documents: impl Iterator<Item = &'a AnyDocument>,
+) -> Vec<BTreeSet<usize>> {
+    let mut providers: Vec<(usize, &AnyDocument)> = Vec::new();
+    let mut dependencies = Vec::new();
+    for (index, document) in documents.enumerate() {
+        let used = providers
+            .iter()
+            .filter(|(_, other)| uses_profile(document, other) || uses_gateway(document, other));
+        dependencies.push(used.map(|(position, _)| *position).collect());
+        if matches!(
+            document.kind(),
+            DocumentKind::Profile | DocumentKind::Gateway
+        ) {
+            providers.push((index, document));
+        }
+    }
+    dependencies
 }
 
 /// Returns the name of each document for events and logs.

@@ -3,7 +3,7 @@
 use lifecycle_core::{Machine, PoolSpec};
 use sdk_transport::Error;
 
-use super::documents::{uses_gateway, uses_profile};
+use super::documents::list_dependencies;
 use super::offline::{Versions, count_machines};
 use super::schedule::{Capacity, Footprint, Lock, Need, RunEstimate, ScheduleOptions};
 use crate::any::offline_preview::OfflinePreview;
@@ -24,17 +24,11 @@ pub fn estimate_offline(
         return None;
     }
 
+    let dependencies = list_dependencies(versions.iter().map(|pair| &pair.document));
     let mut footprints = Vec::new();
-    for (index, (pair, preview)) in versions.iter().zip(previews).enumerate() {
-        let earlier = versions[..index]
-            .iter()
-            .map(|other| &other.document)
-            .enumerate();
-        let used = earlier.filter(|(_, other)| {
-            uses_profile(&pair.document, other) || uses_gateway(&pair.document, other)
-        });
+    for ((pair, preview), dependencies) in versions.iter().zip(previews).zip(dependencies) {
         footprints.push(Footprint {
-            dependencies: used.map(|(position, _)| position).collect(),
+            dependencies,
             ..to_footprint(pair, preview.as_ref().ok()?)
         });
     }
@@ -43,8 +37,13 @@ pub fn estimate_offline(
         .iter()
         .map(|footprint| footprint.allocations + footprint.surge);
     let enough: u32 = peaks.sum();
+    let scarce = spare_machines.filter(|spares| *spares < enough);
+    if scarce.is_none() {
+        // No document waits for a machine, so the schedule need not count them.
+        footprints.iter_mut().for_each(|it| it.needs.clear());
+    }
     let capacity = Capacity {
-        free: equal_machines(spare_machines.map_or(enough, |spares| spares.min(enough))),
+        free: equal_machines(scarce.unwrap_or(0)),
         ..Capacity::default()
     };
     let estimate = RunEstimate::new(&footprints, options, &capacity);

@@ -7,7 +7,7 @@ use lifecycle_core::{Erase, Timings};
 use maas_client::region_may_erase;
 use sdk_transport::Error;
 
-use super::documents::{label_documents, uses_gateway, uses_profile};
+use super::documents::{label_documents, list_dependencies};
 use super::footprints::PlannedMember;
 use super::planner::{SetMember, SetPlanner, assess_members};
 use super::schedule::{Footprint, RunEstimate, ScheduleOptions};
@@ -165,15 +165,11 @@ impl PlannedSet {
 
     async fn footprints(&self, planned: &[PlannedMember<'_>]) -> Vec<Footprint> {
         let documents = planned.iter().map(|planned| &planned.member.document);
-        let labels = label_documents(documents.clone());
+        let labels = label_documents(documents.clone()).into_iter();
+        let labels = labels.zip(list_dependencies(documents));
 
         let mut footprints = Vec::new();
-        for (index, (own, name)) in planned.iter().zip(labels).enumerate() {
-            let cluster = &own.member.document;
-            let earlier = documents.clone().take(index).enumerate();
-            let used = earlier
-                .filter(|(_, other)| uses_profile(cluster, other) || uses_gateway(cluster, other));
-            let dependencies = used.map(|(position, _)| position).collect();
+        for (index, (own, (name, dependencies))) in planned.iter().zip(labels).enumerate() {
             footprints.push(Footprint {
                 name,
                 dependencies,

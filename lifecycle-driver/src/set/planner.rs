@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 
+use futures_util::future::join_all;
 use sdk_transport::Error;
 
 use super::documents::{pools_of, uses_profile};
@@ -16,6 +17,9 @@ use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::{LossLimit, SetLimit};
 use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
 use crate::{Operation, Preflight, Problem};
+
+/// The number of documents that are planned at once. The clients still keep to their rate limits.
+const MAX_AT_ONCE: usize = 16;
 
 /// A document, and the driver that applies it with its saved plan and its limits.
 #[derive(Clone, Debug)]
@@ -98,8 +102,12 @@ impl SetPlanner {
 
     /// Returns the driver that plans the document at `index`.
     pub(super) fn driver(&self, index: usize) -> AnyDriver {
+        self.driver_with(index, &self.forecast)
+    }
+
+    fn driver_with(&self, index: usize, forecast: &Forecast) -> AnyDriver {
         let driver = self.profiles.assume(&self.members[index].driver);
-        let mut driver = driver.with_forecast(&self.forecast);
+        let mut driver = driver.with_forecast(forecast);
         driver.limits_mut().share = self
             .limit
             .as_ref()
@@ -107,23 +115,45 @@ impl SetPlanner {
         driver
     }
 
-    /// Calls `plan` for each document in turn.
+    /// Calls `plan` for each document, against the effects of the earlier ones.
+    ///
+    /// Most documents of a fleet change nothing, so several are planned at once. The plans that follow one with an effect
+    /// are made again.
     async fn plan_all<T: Findings, F: Future<Output = Result<T, Error>>>(
         &mut self,
         plan: impl Fn(AnyDriver, AnyDocument) -> F,
     ) -> Vec<Result<T, Error>> {
         let mut results = Vec::new();
-        for index in 0..self.members.len() {
-            let plan = || plan(self.driver(index), self.members[index].document.clone());
-            let mut result = self.plan_document(index, plan).await;
-            if let Ok(findings) = &mut result {
-                for shortage in findings.shortages_mut() {
-                    name_earlier_allocations(shortage, &self.forecast).await;
+        let mut at_once = MAX_AT_ONCE;
+        while results.len() < self.members.len() {
+            let drafts = self.next_drafts(results.len(), at_once);
+            let plan_draft = |planner: &Self, (index, draft): &(usize, Forecast)| {
+                plan(
+                    planner.driver_with(*index, draft),
+                    planner.members[*index].document.clone(),
+                )
+            };
+            let firsts = drafts.iter().map(|draft| Box::pin(plan_draft(self, draft)));
+            let firsts = join_all(firsts.collect::<Vec<_>>()).await;
+
+            // After an effect, the next batches start small, so that at most half of all plans are wasted.
+            at_once = MAX_AT_ONCE.min(2 * at_once);
+            for (draft, first) in drafts.iter().zip(firsts) {
+                let mut result = self
+                    .await_releases(draft, first, || plan_draft(self, draft))
+                    .await;
+                if let Ok(findings) = &mut result {
+                    for shortage in findings.shortages_mut() {
+                        name_earlier_allocations(shortage, &self.forecast).await;
+                    }
+                }
+                results.push(result);
+
+                if self.finish(draft).await {
+                    at_once = 1;
+                    break;
                 }
             }
-
-            results.push(result);
-            self.finish(index).await;
         }
 
         for (index, result) in results.iter_mut().enumerate() {
@@ -134,14 +164,25 @@ impl SetPlanner {
         results
     }
 
+    /// Returns the next documents to plan at once, each with its own forecast. A later kind can depend on an earlier one.
+    fn next_drafts(&self, start: usize, at_once: usize) -> Vec<(usize, Forecast)> {
+        let kind = self.members[start].document.kind();
+        let members = self.members.iter().enumerate().skip(start).take(at_once);
+        let members = members.take_while(|(_, member)| member.document.kind() == kind);
+        members
+            .map(|(index, _)| (index, self.forecast.draft()))
+            .collect()
+    }
+
     /// Counts the machines that MAAS is still releasing as free, if the document is short without them. An interrupted
     /// run leaves such machines.
-    async fn plan_document<T: Findings, F: Future<Output = Result<T, Error>>>(
+    async fn await_releases<T: Findings, F: Future<Output = Result<T, Error>>>(
         &self,
-        index: usize,
+        &(index, ref forecast): &(usize, Forecast),
+        first: Result<T, Error>,
         plan: impl Fn() -> F,
     ) -> Result<T, Error> {
-        let first = plan().await?;
+        let first = first?;
         if first.scarcity() == Scarcity::default() {
             return Ok(first);
         }
@@ -150,14 +191,14 @@ impl SetPlanner {
         let Some(maas) = driver.maas() else {
             return Ok(first);
         };
-        let releasing = self.forecast.releasing_machines(maas).await;
+        let releasing = forecast.releasing_machines(maas).await;
         let mut awaited = releasing.unwrap_or_default();
         awaited.retain(|machine| pools.iter().any(|pool| machine.fits(pool)));
         if awaited.is_empty() {
             return Ok(first);
         }
 
-        let moves = self.forecast.await_releases(
+        let moves = forecast.await_releases(
             awaited
                 .iter()
                 .map(|machine| machine.system_id.clone())
@@ -169,27 +210,26 @@ impl SetPlanner {
                 Ok(second)
             }
             _ => {
-                self.forecast.restore(moves);
+                forecast.restore(moves);
                 Ok(first)
             }
         }
     }
 
-    /// Adds the effects of a document.
-    async fn finish(&mut self, index: usize) {
-        let SetMember { document, driver } = &self.members[index];
+    /// Adds the effects of a document. Returns whether they can change the plan of a later document of its kind.
+    async fn finish(&mut self, (index, draft): &(usize, Forecast)) -> bool {
+        let mut has_effect = draft.moves_machines();
+        let SetMember { document, driver } = &self.members[*index];
         if document.kind() == DocumentKind::Gateway {
             self.forecast.add_gateway(document.name());
         }
-        if self
-            .members
-            .iter()
-            .any(|member| uses_profile(&member.document, document))
-        {
+        let mut members = self.members.iter();
+        if document.is_profile() && members.any(|member| uses_profile(&member.document, document)) {
             let driver = driver.clone().with_forecast(&self.forecast);
-            self.profiles.add(&driver, document).await;
+            has_effect |= self.profiles.add(&driver, document).await;
         }
-        self.released.push(self.forecast.commit(document.name()));
+        self.released.push(draft.commit(document.name()));
+        has_effect
     }
 
     /// Names the later documents that free the machines which the document at `index` lacks.

@@ -1,7 +1,7 @@
 //! [`ReadCache`]: sends each GET request only once, for work that wants one view of a server.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::{Bytes, BytesMut};
 use http::{HeaderMap, Method, Response, Uri};
@@ -9,6 +9,7 @@ use http::{HeaderMap, Method, Response, Uri};
 use super::sending::BodyReceiver;
 use super::{Call, HttpClient, SharedState, Timeouts};
 use crate::Error;
+use crate::slots::SharedCache;
 
 /// A larger response is not kept, so that a list of machines is not in memory twice.
 const MAX_BODY_BYTES: usize = 1 << 20;
@@ -16,7 +17,10 @@ const MAX_BODY_BYTES: usize = 1 << 20;
 /// The successful responses to GET requests. Entries never expire, so use it only briefly. Clones share the entries.
 #[doc(hidden)]
 #[derive(Clone, Default)]
-pub struct ReadCache(Arc<Mutex<HashMap<Uri, Vec<Entry>>>>);
+pub struct ReadCache(Arc<Mutex<HashMap<Uri, Entries>>>);
+
+/// The responses for one URI. Concurrent callers take turns, so that they share one request.
+type Entries = Arc<SharedCache<Vec<Entry>>>;
 
 struct Entry {
     /// Clients that were built separately may have different credentials.
@@ -25,28 +29,18 @@ struct Entry {
     response: Response<Bytes>,
 }
 
+fn find_response(entries: &[Entry], client: &HttpClient, call: &Call) -> Option<Response<Bytes>> {
+    let entry = entries.iter().find(|entry| {
+        Arc::ptr_eq(&entry.client, &client.shared)
+            && entry.request_headers == *call.request.headers()
+    })?;
+    Some(entry.response.clone())
+}
+
 impl ReadCache {
-    fn lock(&self) -> MutexGuard<'_, HashMap<Uri, Vec<Entry>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn get(&self, client: &HttpClient, call: &Call) -> Option<Response<Bytes>> {
-        let entries = self.lock();
-        let entry = entries.get(call.request.uri())?.iter().find(|entry| {
-            Arc::ptr_eq(&entry.client, &client.shared)
-                && entry.request_headers == *call.request.headers()
-        })?;
-        Some(entry.response.clone())
-    }
-
-    fn insert(&self, client: &HttpClient, call: &Call, response: Response<Bytes>) {
-        let entry = Entry {
-            client: Arc::clone(&client.shared),
-            request_headers: call.request.headers().clone(),
-            response,
-        };
-        let uri = call.request.uri().clone();
-        self.lock().entry(uri).or_default().push(entry);
+    fn entries(&self, uri: &Uri) -> Entries {
+        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(entries.entry(uri.clone()).or_default())
     }
 }
 
@@ -69,22 +63,30 @@ impl HttpClient {
             return self.send_call(call, timeouts, receiver).await;
         };
 
-        if let Some(response) = cache.get(self, call) {
-            receiver.begin();
-            receiver.take(response.body())?;
-            receiver.end()?;
-            return Ok(response.map(drop));
-        }
+        let entries = cache.entries(call.request.uri());
+        let send = async {
+            let cached = find_response(&entries.value(), self, call);
+            if let Some(response) = cached {
+                receiver.begin();
+                receiver.take(response.body())?;
+                receiver.end()?;
+                return Ok(response.map(drop));
+            }
 
-        let mut copying = CopyingReceiver {
-            receiver,
-            body: None,
+            let mut copying = CopyingReceiver {
+                receiver,
+                body: None,
+            };
+            let head = self.send_call(call, timeouts, &mut copying).await?;
+            entries.value().extend(copying.body.map(|body| Entry {
+                client: Arc::clone(&self.shared),
+                request_headers: call.request.headers().clone(),
+                response: head.clone().map(|()| body.freeze()),
+            }));
+            Ok(head)
         };
-        let head = self.send_call(call, timeouts, &mut copying).await?;
-        if let Some(body) = copying.body {
-            cache.insert(self, call, head.clone().map(|()| body.freeze()));
-        }
-        Ok(head)
+        // On the heap, because every call's future would otherwise have room for it.
+        Box::pin(entries.in_turn(send)).await
     }
 }
 

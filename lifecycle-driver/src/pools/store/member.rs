@@ -61,7 +61,7 @@ pub(crate) struct Member(Arc<Record>);
 /// It dereferences to the machine as MAAS returned it. [`annotations`](super::annotations) describes each stored value.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Record {
-    machine: Machine,
+    machine: Arc<Machine>,
     /// The version of the server, which decides what the fields of the machine mean.
     pub(crate) maas_version: ServerVersion,
 
@@ -121,7 +121,8 @@ pub(crate) struct Record {
 }
 
 impl Member {
-    pub(crate) fn parse(machine: Machine, maas_version: ServerVersion) -> Self {
+    pub(crate) fn parse(machine: impl Into<Arc<Machine>>, maas_version: ServerVersion) -> Self {
+        let machine = machine.into();
         let annotations = &machine.workload_annotations;
         let text = |key| annotations.get(key).cloned();
         let has = |key| annotations.contains_key(key);
@@ -196,7 +197,7 @@ impl Member {
     }
 
     pub(crate) fn into_machine(self) -> Machine {
-        Arc::unwrap_or_clone(self.0).machine
+        Arc::unwrap_or_clone(Arc::unwrap_or_clone(self.0).machine)
     }
 
     /// Palette and Cluster API record on their own objects that a worker has joined.
@@ -209,7 +210,7 @@ impl Member {
         &self,
         updates: impl IntoIterator<Item = (&'k str, String)>,
     ) -> Self {
-        let mut machine = self.machine.clone();
+        let mut machine = self.as_machine().clone();
         machine.workload_annotations.extend(
             updates
                 .into_iter()
@@ -223,18 +224,25 @@ impl Member {
     }
 
     pub(crate) fn with_pool_tag(self, tag: &str) -> Self {
-        self.edited(|record| record.machine.tag_names.push(tag.to_owned()))
+        self.edited(|record| {
+            Arc::make_mut(&mut record.machine)
+                .tag_names
+                .push(tag.to_owned())
+        })
     }
 
     pub(crate) fn without_pool_tag(&self, tag: &str) -> Self {
-        self.clone()
-            .edited(|record| record.machine.tag_names.retain(|name| name != tag))
+        self.clone().edited(|record| {
+            Arc::make_mut(&mut record.machine)
+                .tag_names
+                .retain(|name| name != tag)
+        })
     }
 
     /// Returns the machine with the power state that its BMC has just reported.
     pub(crate) fn with_power_state(&self, state: PowerState) -> Self {
         self.clone()
-            .edited(|record| record.machine.power_state = state)
+            .edited(|record| Arc::make_mut(&mut record.machine).power_state = state)
     }
 
     /// Returns the name of its machine pool, or an empty string.

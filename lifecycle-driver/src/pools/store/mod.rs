@@ -21,6 +21,8 @@ pub(crate) mod snapshot_text;
 pub(crate) mod transitions;
 pub(crate) mod user_annotations;
 
+use std::sync::Arc;
+
 use maas_client::{CreateTag, Event, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
@@ -54,7 +56,7 @@ pub(crate) async fn list_members(
 
 pub(crate) async fn parse_members(
     ctx: &Context,
-    machines: Vec<Machine>,
+    machines: Vec<impl Into<Arc<Machine>>>,
 ) -> Result<Vec<Member>, Error> {
     let version = ctx.maas.server_version().await?;
     Ok(machines

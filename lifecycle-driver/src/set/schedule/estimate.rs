@@ -92,10 +92,8 @@ fn play(mut schedule: Schedule, mut capacity: Capacity, percentile: usize) -> Pl
             continue;
         }
 
-        let busy = ends
-            .iter()
-            .filter(|(_, index)| !schedule.footprint(*index).is_idle);
-        played.most_at_once = played.most_at_once.max(crate::status::count(busy));
+        let busy = u32::try_from(schedule.queue.running_count()).unwrap_or(u32::MAX);
+        played.most_at_once = played.most_at_once.max(busy);
         let Some((end_s, index)) = ends.pop_first() else {
             return played;
         };
@@ -114,13 +112,14 @@ fn first_free_machine_s(
     now_s: u32,
 ) -> u32 {
     erasures.retain(|end_s| *end_s > now_s);
-    let mut needs = footprint.needs.iter();
-    let must_wait =
-        needs.any(|need| count_fitting(&capacity.free, &need.required) as usize <= erasures.len());
+    let must_wait = || {
+        let mut needs = footprint.needs.iter();
+        needs.any(|need| count_fitting(&capacity.free, &need.required) as usize <= erasures.len())
+    };
     erasures
         .iter()
         .min()
-        .filter(|_| must_wait)
+        .filter(|_| must_wait())
         .copied()
         .unwrap_or(now_s)
 }

@@ -3,10 +3,11 @@
 mod capacity;
 mod estimate;
 mod footprint;
+mod queue;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::num::NonZero;
 
@@ -15,6 +16,10 @@ use self::capacity::{Entry, Rivals};
 pub use self::estimate::RunEstimate;
 use self::footprint::count_fitting;
 pub(crate) use self::footprint::{Footprint, Lock, Need};
+use self::queue::{Queue, State};
+
+/// The number of documents without capacity that another may overtake. Each further one would be compared with all of them.
+const MAX_OVERTAKEN: usize = 100;
 
 /// How the documents of a set share a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,15 +45,6 @@ impl ScheduleOptions {
     pub const fn is_concurrent(self) -> bool {
         self.concurrency.get() > 1
     }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum State {
-    Pending,
-    Running,
-    /// It is running, but has nothing to send and only waits.
-    Watching,
-    Finished,
 }
 
 /// Why a document does not start, although fewer than the maximum are running. Each name is that of a document.
@@ -118,10 +114,13 @@ pub(crate) struct Round {
 #[derive(Clone, Debug)]
 pub(crate) struct Schedule {
     footprints: Vec<Footprint>,
-    states: Vec<State>,
-    /// The positions in the order of their turns. A document waits only for earlier ones, so that none waits forever.
-    order: Vec<usize>,
+    /// A document waits only for those with an earlier turn, so that none waits forever.
+    queue: Queue,
+    /// The canaries of each document.
     canaries: Vec<Vec<usize>>,
+    all_canaries: BTreeSet<usize>,
+    /// The documents with nothing to send whose back end is rolling out, in the order of their turns.
+    rolling_out: Vec<usize>,
     options: ScheduleOptions,
     /// In the order in which they have ended.
     failures: Vec<usize>,
@@ -131,56 +130,58 @@ pub(crate) struct Schedule {
     old_failures: Vec<usize>,
 }
 
+/// Returns the positions in the order of their turns, and the canaries of each document.
+///
+/// The canaries of a profile version are the clusters that an earlier run has left with it, or else the first to move.
+fn choose_canaries(footprints: &[Footprint]) -> (Vec<usize>, Vec<Vec<usize>>) {
+    let wanted: BTreeSet<&String> = footprints.iter().flat_map(|it| &it.moves_to).collect();
+    let is_resumed_canary = |index: usize| {
+        let mut unproven = footprints[index].unproven.iter();
+        unproven.any(|version| wanted.contains(version))
+    };
+
+    // Profiles and gateways come before every cluster, so the canaries still follow those that they depend on.
+    let first_move = footprints
+        .iter()
+        .position(|footprint| !footprint.moves_to.is_empty());
+    let mut order: Vec<usize> = (0..footprints.len()).collect();
+    order[first_move.unwrap_or(0)..].sort_by_key(|index| !is_resumed_canary(*index));
+
+    let mut by_document = vec![Vec::new(); footprints.len()];
+    let mut by_version: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for &index in &order {
+        for version in &footprints[index].moves_to {
+            let canaries = by_version.entry(version).or_insert_with(|| vec![index]);
+            by_document[index].extend(canaries.iter().filter(|canary| **canary != index));
+        }
+        for version in &footprints[index].unproven {
+            by_version.entry(version).or_default().push(index);
+        }
+    }
+    (order, by_document)
+}
+
 impl Schedule {
     pub(crate) fn new(footprints: Vec<Footprint>, options: ScheduleOptions) -> Self {
-        let mut schedule = Self {
-            states: vec![State::Pending; footprints.len()],
-            order: (0..footprints.len()).collect(),
-            canaries: vec![Vec::new(); footprints.len()],
+        let (order, canaries) = choose_canaries(&footprints);
+        let is_rolling_out =
+            |index: &usize| footprints[*index].is_idle && footprints[*index].is_rolling_out;
+        Self {
+            queue: Queue::new(&order),
+            rolling_out: order.into_iter().filter(is_rolling_out).collect(),
+            all_canaries: canaries.iter().flatten().copied().collect(),
+            canaries,
             footprints,
             options,
             failures: Vec::new(),
             held_back: Vec::new(),
             old_failures: Vec::new(),
-        };
-        schedule.choose_canaries();
-        schedule
-    }
-
-    /// The canaries of a profile version are the clusters that an earlier run has left with it, or else the first to move.
-    fn choose_canaries(&mut self) {
-        let footprints = &self.footprints;
-        let is_wanted = |version: &String| {
-            footprints
-                .iter()
-                .any(|other| other.moves_to.contains(version))
-        };
-        let is_resumed_canary = |index: usize| footprints[index].unproven.iter().any(is_wanted);
-
-        // Profiles and gateways come before every cluster, so the canaries still follow those that they depend on.
-        let first_move = footprints
-            .iter()
-            .position(|footprint| !footprint.moves_to.is_empty());
-        let clusters = &mut self.order[first_move.unwrap_or(0)..];
-        clusters.sort_by_key(|index| !is_resumed_canary(*index));
-
-        let mut by_version: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for &index in &self.order {
-            for version in &footprints[index].moves_to {
-                let canaries = by_version.entry(version).or_insert_with(|| vec![index]);
-                self.canaries[index].extend(canaries.iter().filter(|canary| **canary != index));
-            }
-            for version in &footprints[index].unproven {
-                by_version.entry(version).or_default().push(index);
-            }
         }
     }
 
     /// Whether another document waits until this one has succeeded.
     pub(crate) fn is_canary(&self, index: usize) -> bool {
-        self.canaries
-            .iter()
-            .any(|canaries| canaries.contains(&index))
+        self.all_canaries.contains(&index)
     }
 
     /// Whether the run neither changes this document nor relies on it, so that its state concerns no other.
@@ -197,13 +198,11 @@ impl Schedule {
 
     /// Returns the positions of the documents that have not started, in the order of their turns.
     pub(crate) fn pending(&self) -> impl Iterator<Item = usize> {
-        let order = self.order.iter().copied();
-        order.filter(|index| self.states[*index] == State::Pending)
+        self.queue.pending_after(None)
     }
 
     pub(crate) fn running(&self) -> impl Iterator<Item = usize> {
-        let order = self.order.iter().copied();
-        order.filter(|index| matches!(self.states[*index], State::Running | State::Watching))
+        self.queue.active()
     }
 
     /// Returns the document whose failure has stopped the run.
@@ -282,11 +281,14 @@ impl Schedule {
         }
 
         let mut overtaken = Vec::new();
-        for index in self.pending().collect::<Vec<_>>() {
-            let busy = self.states.iter().filter(|state| **state == State::Running);
-            if busy.count() >= self.options.concurrency.get() as usize {
+        let mut last = None;
+        let mut shortages = 0;
+        let concurrency = self.options.concurrency.get() as usize;
+        while self.queue.running_count() < concurrency && shortages <= MAX_OVERTAKEN {
+            let Some(index) = self.queue.pending_after(last).next() else {
                 break;
-            }
+            };
+            last = Some(index);
 
             let running = self.active_beside(index);
             let mut reason = self
@@ -303,6 +305,7 @@ impl Schedule {
                     overtaken: &self.entries(&overtaken),
                 };
                 reason = capacity.find_shortage(&rivals).map(Reason::Shortage);
+                shortages += usize::from(reason.is_some());
             }
 
             if let Some(reason) = reason {
@@ -310,7 +313,7 @@ impl Schedule {
                 overtaken.extend((!self.footprints[index].is_idle).then_some(index));
                 round.waiting.push((index, reason));
             } else {
-                self.states[index] = State::Running;
+                self.queue.set_state(index, State::Running);
                 round.started.push(index);
             }
         }
@@ -319,16 +322,16 @@ impl Schedule {
 
     /// Takes back the start of a document, because the run has stopped in the meantime.
     pub(crate) fn withdraw(&mut self, index: usize) {
-        self.states[index] = State::Pending;
+        self.queue.set_state(index, State::Pending);
     }
 
     /// Records that a document which had nothing to send has begun to wait. `current` is its footprint now.
     pub(crate) fn record_wait(&mut self, index: usize, mut current: Footprint) {
-        if self.states[index] != State::Running {
+        if self.queue.state(index) != State::Running {
             return;
         }
         if current.is_idle {
-            self.states[index] = State::Watching;
+            self.queue.set_state(index, State::Watching);
         }
 
         // Only planning the whole set finds the clusters that two documents share.
@@ -338,7 +341,7 @@ impl Schedule {
     }
 
     pub(crate) fn record_end(&mut self, index: usize, has_succeeded: bool) {
-        self.states[index] = State::Finished;
+        self.queue.set_state(index, State::Finished);
         if !has_succeeded {
             self.failures.push(index);
             return;
@@ -347,24 +350,28 @@ impl Schedule {
         // The account exists now.
         let mut created = self.footprints[index].locks.clone();
         created.retain(|lock| matches!(lock, Lock::NewCloudAccount(_)));
-        for footprint in &mut self.footprints {
-            footprint.locks.retain(|lock| !created.contains(lock));
+        for lock in &created {
+            for footprint in &mut self.footprints {
+                footprint.locks.remove(lock);
+            }
         }
     }
 
     /// Returns the running documents, and the pending ones whose back end is rolling out without them.
     fn active_beside(&self, index: usize) -> Vec<usize> {
-        if self.footprints[index].is_idle || self.options == ScheduleOptions::default() {
+        // A document that has nothing to send competes with no other.
+        if self.footprints[index].is_idle {
+            return Vec::new();
+        }
+        if self.options == ScheduleOptions::default() {
             return self.running().collect();
         }
         // One that cannot start yet may be waiting for this document.
         let is_unattended = |other: &usize| {
-            let footprint = &self.footprints[*other];
-            footprint.is_idle && footprint.is_rolling_out && self.find_dependency(*other).is_none()
+            self.queue.state(*other) == State::Pending && self.find_dependency(*other).is_none()
         };
-        self.running()
-            .chain(self.pending().filter(is_unattended))
-            .collect()
+        let unattended = self.rolling_out.iter().copied().filter(is_unattended);
+        self.running().chain(unattended).collect()
     }
 
     fn entries(&self, indices: &[usize]) -> Vec<Entry<'_>> {
@@ -376,10 +383,10 @@ impl Schedule {
 
     fn find_dependency(&self, index: usize) -> Option<Reason> {
         let name = |index: &usize| self.footprints[*index].name.clone();
-        let is_unfinished = |index: &&usize| self.states[**index] != State::Finished;
+        let is_unfinished = |index: &&usize| self.queue.state(**index) != State::Finished;
         // Waiting does not heal a gateway.
         let is_only_sick = |index: &&usize| {
-            self.states[**index] == State::Watching && !self.footprints[**index].is_rolling_out
+            self.queue.state(**index) == State::Watching && !self.footprints[**index].is_rolling_out
         };
 
         let mut dependencies = self.footprints[index].dependencies.iter();

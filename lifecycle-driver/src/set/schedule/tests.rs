@@ -102,6 +102,17 @@ fn each_rolling_update_needs_its_own_spare() {
 }
 
 #[test]
+fn document_overtakes_a_limited_number_of_others() {
+    let behind = |waiting: usize| {
+        let upgrades = (0..=waiting).map(|number| own_upgrade(&format!("c{number}")));
+        let documents = upgrades.chain([Footprint::default()]).collect();
+        started(documents, &free(machines("spare", 1, 4)))
+    };
+    assert_eq!(behind(MAX_OVERTAKEN), [0, MAX_OVERTAKEN + 1]);
+    assert_eq!(behind(MAX_OVERTAKEN + 1), [0]);
+}
+
+#[test]
 fn machines_that_are_erased_do_not_return() {
     let erased = |name| {
         let mut document = own_upgrade(name);

@@ -7,7 +7,9 @@ use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
 use serde_json::json;
 
 use super::log::{Log, error_codes};
-use crate::support::fleet::{Fleet, clusters, to_set, unchanged_apply_load, upgrade_load};
+use crate::support::fleet::{
+    Fleet, clusters, requests_in_sequence, to_set, unchanged_apply_load, upgrade_load,
+};
 use crate::support::profiles_fixture::call;
 use crate::support::request_history::write_summaries;
 
@@ -16,6 +18,12 @@ async fn unchanged_clusters_share_one_list_of_their_resource_pool() {
     let few = Box::pin(unchanged_apply_load(3)).await;
     let many = Box::pin(unchanged_apply_load(9)).await;
     assert!(many - few <= 6 * 15, "{few}, {many}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn ten_clusters_are_read_at_once() {
+    let chains = Box::pin(requests_in_sequence()).await;
+    assert!(chains.iter().all(|chain| *chain <= 25), "{chains:?}");
 }
 
 #[tokio::test(start_paused = true)]

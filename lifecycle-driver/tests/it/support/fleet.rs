@@ -10,7 +10,7 @@ use sdk_transport::Clock;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use super::virtual_network::{maas_builder, palette_builder};
+use super::virtual_network::{LATENCY, maas_builder, palette_builder};
 
 pub(crate) struct Fleet {
     pub(crate) testbed: Testbed,
@@ -138,6 +138,25 @@ pub(crate) async fn requests_per_further_cluster() -> [usize; 2] {
         ]);
     }
     [0, 1].map(|command| (counts[1][command] - counts[0][command]).div_ceil(2))
+}
+
+/// Returns the longest chain of requests in `status --machines`, `check` and `plan`, for ten unchanged clusters.
+pub(crate) async fn requests_in_sequence() -> [u128; 3] {
+    async fn count<T>(work: impl Future<Output = Result<T, sdk_transport::Error>>) -> u128 {
+        let start = tokio::time::Instant::now();
+        work.await.unwrap();
+        start.elapsed().as_nanos() / LATENCY.as_nanos()
+    }
+
+    let fleet = Fleet::start(22).await;
+    let documents = clusters(10, 1, "1.0.0");
+    fleet.create(&documents).await;
+    let (set, driver) = (to_set(&documents), &fleet.driver);
+    [
+        count(driver.machine_holders()).await,
+        count(driver.check_set(&set)).await,
+        count(driver.preview_set(&set, &SetOptions::new())).await,
+    ]
 }
 
 /// Returns how many more machines MAAS serializes for two up-to-date pools documents once others have deployed ten.

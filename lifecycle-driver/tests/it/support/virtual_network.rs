@@ -19,7 +19,7 @@ use sdk_transport::{
 use testbed::{InProcessServer, Testbed};
 
 /// Lets time pass in a loop that only sends requests.
-const LATENCY: Duration = Duration::from_millis(1);
+pub(crate) const LATENCY: Duration = Duration::from_millis(1);
 
 thread_local! {
     static HOST: RefCell<Option<HostGuard>> = const { RefCell::new(None) };
