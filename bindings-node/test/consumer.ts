@@ -120,6 +120,9 @@ export async function driven(machines: Client, clusters: palette.Client): Promis
   const plan: Plan = (await driver.preview(document)).plan;
   const nodes: string[] = (await driver.preview(document)).replaces;
   const canBeApplied: boolean = (await driver.check(document)).ok;
+  for (const either of [await driver.gatewayWizard(() => ''), document]) {
+    console.log((await driver.check(either)).ok, (await driver.preview(either)).replaces);
+  }
   const kubeconfig: string = (await driver.kubeconfig('edge-lab')).expose();
   const described: ClusterDocument = await driver.describe('edge-lab');
   void [nodes, canBeApplied, kubeconfig, described.workers[0]?.size];

@@ -682,6 +682,14 @@ export abstract class DriverMethods extends DriverBase {
    * management cluster are skipped if it is unreachable.
    */
   check(document: ClusterInput | ProfileDocumentInput, options?: OperationOptions): Promise<Preflight>;
+  /**
+   * Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
+   *
+   * Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
+   * existing cluster, a finding is an error only if it prevents the update. With Cluster API, checks that need the
+   * management cluster are skipped if it is unreachable.
+   */
+  check(document: GatewayDocumentInput | ClusterInput | ProfileDocumentInput, options?: OperationOptions): Promise<Preflight>;
   async check(document: DocumentSet | GatewayDocumentInput | ClusterInput | ProfileDocumentInput, ...options: unknown[]): Promise<unknown> {
     const signatures: Signature[] = [
       { result: 'SetCheck', options: { allow: 'value', bootstrapKubeconfig: 'value' }, kind: 'set' },
@@ -721,6 +729,13 @@ export abstract class DriverMethods extends DriverBase {
    * that would prevent the operation. In the plan of a `DocumentSet`, each free machine counts for one document.
    */
   preview(document: ClusterInput, options?: PreviewOptions, overrides?: Partial<PreviewOptions>): Promise<ClusterPreview>;
+  /**
+   * Returns the plan for `apply()`, without changing anything.
+   *
+   * The result shows which nodes would be replaced and whether that needs approval. `blockers` lists the problems
+   * that would prevent the operation. In the plan of a `DocumentSet`, each free machine counts for one document.
+   */
+  preview(document: GatewayDocumentInput | ClusterInput, options?: PreviewOptions, overrides?: Partial<PreviewOptions>): Promise<ClusterPreview>;
   async preview(document: DocumentSet | ProfileDocumentInput | GatewayDocumentInput | ClusterInput, ...options: unknown[]): Promise<unknown> {
     const signatures: Signature[] = [
       { result: 'SetPreview', options: { maxLost: 'limit', prune: 'value', allow: 'value', ignoreWindows: 'value', bootstrapKubeconfig: 'value', concurrency: 'value', failFast: 'value' }, kind: 'set' },

@@ -98,6 +98,8 @@ pub(crate) struct Forecast {
     shared: Option<Arc<Shared>>,
     /// The moves of the document that is being planned.
     proposed: Arc<Mutex<Option<MachineMoves>>>,
+    /// The system IDs of the only machines that the lists of resource pools show.
+    only: Option<Arc<BTreeSet<String>>>,
 }
 
 impl fmt::Debug for Forecast {
@@ -110,7 +112,7 @@ impl Forecast {
     pub(crate) fn for_documents(count: usize) -> Self {
         Self {
             shared: (count > 1).then(Arc::default),
-            proposed: Arc::default(),
+            ..Self::default()
         }
     }
 
@@ -122,7 +124,15 @@ impl Forecast {
     pub(crate) fn draft(&self) -> Self {
         Self {
             shared: self.shared.clone(),
-            proposed: Arc::default(),
+            ..Self::default()
+        }
+    }
+
+    /// Returns the forecast for work that depends only on these machines, so that its cost does not grow with the region.
+    pub(crate) fn limited_to(&self, system_ids: BTreeSet<String>) -> Self {
+        Self {
+            only: Some(Arc::new(system_ids)),
+            ..self.clone()
         }
     }
 
@@ -198,7 +208,10 @@ impl Forecast {
                     .as_ref()
                     .is_some_and(|pool| names.contains(&pool.name))
         };
-        let mut machines: Vec<_> = lists.machines.iter().filter(is_wanted).cloned().collect();
+        let mut machines: Vec<_> = match &self.only {
+            Some(only) => lists.find(&**only).filter(is_wanted).cloned().collect(),
+            None => lists.machines.iter().filter(is_wanted).cloned().collect(),
+        };
         if let Some(mut effects) = self.effects() {
             for machine in &mut machines {
                 effects.apply_to(machine);
@@ -217,7 +230,8 @@ impl Forecast {
         let mut lists = shared.lists.lock().await;
         lists.read_machines(maas, system_ids.clone()).await?;
 
-        Ok(lists.find(system_ids).map(machine_from_maas).collect())
+        let found = lists.find(system_ids);
+        Ok(found.map(|machine| machine_from_maas(machine)).collect())
     }
 
     /// Returns the MAAS users that hold the machines of the set: the caller, and those of the clusters' back ends.
@@ -439,10 +453,10 @@ impl Lists {
     fn find<'a>(
         &self,
         system_ids: impl IntoIterator<Item = &'a String>,
-    ) -> impl Iterator<Item = &Machine> {
+    ) -> impl Iterator<Item = &Arc<Machine>> {
         let system_ids = system_ids.into_iter();
         let positions: BTreeSet<_> = system_ids.filter_map(|id| self.positions.get(id)).collect();
-        positions.into_iter().map(|index| &*self.machines[*index])
+        positions.into_iter().map(|index| &self.machines[*index])
     }
 }
 

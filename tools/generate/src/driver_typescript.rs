@@ -1,6 +1,6 @@
 //! Generates the methods and the option types of the TypeScript drivers from their declaration.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_driver::ffi::methods::{
     CLUSTER_METHODS, Form, Input, Kind, Method, Output, POOL_METHODS, Parameter, Place, Signature,
@@ -223,7 +223,7 @@ fn result_type(method: &Method, output: Output) -> String {
 }
 
 /// Returns the target and the positional parameters, with their types.
-fn list_positional(method: &Method, signatures: &[Signature]) -> Vec<String> {
+fn list_positional(method: &Method, signatures: &[&Signature]) -> Vec<String> {
     let inputs = signatures.iter().flat_map(|it| it.inputs);
     let mut seen = BTreeSet::new();
     let kinds = Vec::from_iter(
@@ -252,12 +252,25 @@ fn leading_option(method: &Method, signature: &Signature) -> Option<String> {
         .map(name_of)
 }
 
+/// Returns each signature, and then those with the same result together, because no single overload accepts a union.
+fn list_overloads(method: &Method) -> Vec<Vec<&Signature>> {
+    let mut by_result: BTreeMap<String, Vec<&Signature>> = BTreeMap::new();
+    for signature in method.signatures {
+        let result = result_type(method, signature.output);
+        by_result.entry(result).or_default().push(signature);
+    }
+    let unions = by_result.into_values().filter(|same| same.len() > 1);
+    let singles = method.signatures.iter().map(|signature| vec![signature]);
+    singles.chain(unions).collect()
+}
+
 fn render_method(method: &Method) -> String {
     let name = to_camel_case(method.name);
     let doc = tsdoc(&spell_names(method.doc, to_camel_case), "  ");
     let mut text = "\n".to_owned();
-    for signature in method.signatures {
-        let positional = list_positional(method, std::slice::from_ref(signature));
+    for signatures in list_overloads(method) {
+        let positional = list_positional(method, &signatures);
+        let signature = signatures[signatures.len() - 1];
         let (options, result) = (
             options_type(method, signature),
             result_type(method, signature.output),
@@ -282,7 +295,7 @@ fn render_method(method: &Method) -> String {
         text += &overload(&rest);
     }
 
-    let mut parameters = list_positional(method, method.signatures);
+    let mut parameters = list_positional(method, &Vec::from_iter(method.signatures));
     parameters.push("...options: unknown[]".to_owned());
     let results = Vec::from_iter(
         method

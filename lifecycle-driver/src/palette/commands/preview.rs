@@ -179,10 +179,20 @@ pub(crate) fn preflight_document<'a>(
 ) -> BoxFuture<'a, Preflight> {
     Box::pin(async move {
         // The checks report the errors of Palette themselves.
-        let scoped = match on_heap(|| find_cluster_of_document(context, source.document)).await {
-            Ok((scoped, _)) => scoped,
-            Err(_) => context.in_project(source.document.project.as_deref()),
-        };
+        let located = on_heap(|| find_cluster_of_document(context, source.document)).await;
+        let (mut scoped, found) = located
+            .unwrap_or_else(|_| (context.in_project(source.document.project.as_deref()), None));
+        if found.is_some() {
+            // Only the checks for a creation look at the machines.
+            scoped.forecast = scoped.forecast.limited_to(Default::default());
+            let (creation, assessed) = tokio::join!(
+                on_heap(|| plan_creation(&scoped, source)),
+                assess_apply(context, source)
+            );
+            let preflight = creation.preflight.for_existing_cluster();
+            return preflight.with_plan_check(assessed.map(Assessment::into_checked_preview));
+        }
+
         let creation = plan_creation(&scoped, source).await;
         let mut preflight = creation.preflight.clone();
         let assessed = if creation.has_existing_cluster {

@@ -29,7 +29,7 @@ use crate::palette::store::profiles::CLUSTER_PROFILE;
 use crate::plan::digest::DigestKey;
 use crate::preflight::resources::check_image;
 use crate::reconcile::on_heap;
-use crate::status::pools_by_system_id;
+use crate::status::{count, pools_by_system_id};
 use crate::{Problem, Status};
 
 /// The data from MAAS and Palette about an existing cluster and the resources that its document names.
@@ -127,9 +127,17 @@ pub(super) async fn observe_cluster(
         _ => None,
     };
     let cache = shared_cache.unwrap_or(&context.machine_cache);
+    // In a set, the status decides which machines the plan needs.
+    let is_in_set = context.forecast.is_enabled();
+    let fetch_inventory = || async {
+        if is_in_set {
+            return Ok(None);
+        }
+        fetch_maas_inventory_with(context, document, cache).await
+    };
     let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
         on_heap(|| observe_settings(context, document, uid)),
-        on_heap(|| fetch_maas_inventory_with(context, document, cache)),
+        on_heap(fetch_inventory),
         on_heap(|| read_maintenance(context)),
     )?;
     let ObservedSettings {
@@ -173,7 +181,14 @@ pub(super) async fn observe_cluster(
             .steps
             .is_empty()
     };
-    if shared_cache.is_some() && (status.repave_pending || has_changes()) {
+    if is_in_set {
+        let mut context = Box::new(context.clone());
+        if is_at_rest(&settings, &status) && !has_changes() {
+            let own = status.machines.iter().map(|it| it.system_id.clone());
+            context.forecast = context.forecast.limited_to(own.collect());
+        }
+        maas = on_heap(|| fetch_maas_inventory(&context, document)).await?;
+    } else if shared_cache.is_some() && (status.repave_pending || has_changes()) {
         maas = Box::pin(fetch_maas_inventory(context, document)).await?;
     }
 
@@ -211,6 +226,19 @@ pub(super) async fn observe_cluster(
         repave_reasons,
         in_maintenance,
     })
+}
+
+/// Returns whether Palette has nothing to do that could take a free machine.
+fn is_at_rest(settings: &ObservedSettings, status: &Status) -> bool {
+    let mut pools = settings.stored.pools.iter();
+    status.is_running_and_healthy()
+        && !status.repave_pending
+        && status.remaining.is_empty()
+        && status
+            .nodes
+            .iter()
+            .all(|node| node.ready && !node.is_deleting())
+        && pools.all(|pool| count(status.pool(&pool.name)) == pool.size)
 }
 
 async fn observe_region(

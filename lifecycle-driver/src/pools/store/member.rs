@@ -227,7 +227,7 @@ impl Member {
         self.edited(|record| {
             Arc::make_mut(&mut record.machine)
                 .tag_names
-                .push(tag.to_owned())
+                .push(tag.to_owned());
         })
     }
 
@@ -235,7 +235,7 @@ impl Member {
         self.clone().edited(|record| {
             Arc::make_mut(&mut record.machine)
                 .tag_names
-                .retain(|name| name != tag)
+                .retain(|name| name != tag);
         })
     }
 

@@ -304,7 +304,10 @@ mod tests {
         let machines = [("node01", false), ("node02", true)].map(|(hostname, locked)| {
             let id = format!("id-of-{hostname}");
             let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});
-            Member::parse(serde_json::from_value(fields).unwrap(), Default::default())
+            Member::parse(
+                serde_json::from_value::<maas_client::Machine>(fields).unwrap(),
+                Default::default(),
+            )
         });
         let error = check_unlocked(&machines, "cannot pause").unwrap_err();
         assert_eq!(error.message(), "cannot pause: node02 is locked in MAAS");

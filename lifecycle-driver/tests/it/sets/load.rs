@@ -27,6 +27,30 @@ async fn ten_clusters_are_read_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn unchanged_cluster_has_the_same_plan_and_check_in_a_set_as_alone() {
+    for spares in [0, 2] {
+        let fleet = Fleet::start(4 + spares).await;
+        let mut documents = clusters(2, 1, "1.0.0");
+        documents[1]["workers"][0]["on_no_spare"] = json!("refuse");
+        fleet.create(&documents).await;
+
+        let describe = async |documents| {
+            let (set, options) = (to_set(documents), SetOptions::new());
+            let plans = fleet.driver.preview_set(&set, &options).await.unwrap();
+            let checks = fleet.driver.check_set(&set).await.unwrap();
+            let plans = plans.documents.into_iter().map(|it| it.cluster.unwrap());
+            let pairs = plans.zip(&checks.documents);
+            Vec::from_iter(pairs.map(|(plan, check)| format!("{plan}\n{}", check.preflight)))
+        };
+        let alone = [
+            describe(&documents[..1]).await,
+            describe(&documents[1..]).await,
+        ];
+        assert_eq!(describe(&documents).await, alone.concat(), "{spares}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn upgrade_of_twice_the_workers_lists_about_twice_the_machines() {
     let (interval, limit) = (Some(Duration::from_secs(120)), Duration::from_secs(86_400));
     let few = Box::pin(upgrade_load(10, interval, limit)).await;

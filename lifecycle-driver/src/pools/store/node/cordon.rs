@@ -130,7 +130,7 @@ mod tests {
 
     fn machine(annotations: &Value) -> Member {
         Member::parse(
-            serde_json::from_value(
+            serde_json::from_value::<maas_client::Machine>(
                 json!({"system_id": "abc123", "workload_annotations": annotations}),
             )
             .unwrap(),
