@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use response_output::{SECRECY_FIELDS, mask_secrets, parse_row, to_json_list_item};
+use response_output::{JsonTree, SECRECY_FIELDS, mask_secrets, parse_row, to_json_list_item};
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
 use serde_json::Value;
@@ -113,9 +113,7 @@ impl<'a> ResponsePrinter<'a> {
     /// Prints a complete response. By default, an object is shown with its list columns or as abbreviated YAML.
     pub(crate) fn print_value(mut self, mut value: Value) -> Result<(), ExitReason> {
         if let (Type::List(_), Value::Array(rows)) = (self.kind.required().0, &mut value) {
-            std::mem::take(rows)
-                .into_iter()
-                .for_each(|row| self.add_row(row));
+            self.add_rows(std::mem::take(rows));
             return self.finish();
         }
 
@@ -124,7 +122,7 @@ impl<'a> ResponsePrinter<'a> {
             && !self.output.format.is_some_and(Format::includes_all_fields)
             && let Value::Array(rows) = value[name].take()
         {
-            rows.into_iter().for_each(|row| self.add_row(row));
+            self.add_rows(rows);
             return self.finish();
         }
 
@@ -135,7 +133,9 @@ impl<'a> ResponsePrinter<'a> {
         // A response that is itself a secret was requested explicitly, so only nested secrets are masked.
         if !self.output.output_args.show_secrets && !matches!(self.kind.required().0, Type::Secret)
         {
-            mask_secrets(&self.kind, &mut value);
+            let mut tree = JsonTree::from_value(&value);
+            mask_secrets(&self.kind, &mut tree);
+            value = tree.to_value();
         }
 
         match (self.output.format, &value) {
@@ -189,35 +189,37 @@ impl<'a> ResponsePrinter<'a> {
         Ok(())
     }
 
-    fn add_row(&mut self, row: Value) {
-        let row = self.to_printed_row(row);
+    fn add_rows(&mut self, rows: Vec<Value>) {
+        for row in rows {
+            self.add_row(JsonTree::from_value(&row));
+        }
+    }
+
+    fn add_row(&mut self, row: JsonTree<'_>) {
+        let row = self.to_printed_row(row).map(|row| row.to_value());
         self.rows.extend(row);
     }
 
     /// Returns `None` if the filter excludes the row.
-    fn to_printed_row(&self, mut row: Value) -> Option<Value> {
+    fn to_printed_row<'r>(&'r self, mut row: JsonTree<'r>) -> Option<JsonTree<'r>> {
         if let Some(RowFilter { key, column, rows }) = &self.row_filter {
-            match rows.get(&format_json_as_cell(&row[key])) {
-                Some(Value::Null) => {}
-                Some(value) => row[column] = value.clone(),
-                None => return None,
+            let key = row.get(key).map(JsonTree::to_value).unwrap_or_default();
+            let value = rows.get(&format_json_as_cell(&key))?;
+            if !value.is_null() {
+                row.insert(column, JsonTree::from_value(value));
             }
         }
-        if let (Some(retained_fields), Value::Object(fields)) = (&self.retained_fields, &mut row) {
-            let fields = std::mem::take(fields).into_iter();
-            row = fields
-                .filter(|(name, _)| retained_fields.contains(name))
-                .collect();
+        if let Some(retained_fields) = &self.retained_fields {
+            row.retain(retained_fields);
         }
         if !self.output.output_args.show_secrets {
             mask_secrets(&self.row, &mut row);
         }
         let is_outcome = matches!(self.row, Type::Record(record) if record().name == "Outcome");
         if is_outcome && !self.output.format.is_some_and(Format::includes_all_fields) {
-            let name = row["system_id"]
-                .as_str()
-                .map(|id| self.machine_names.display_name(id).to_owned());
-            row["hostname"] = name.into();
+            let id = row.get("system_id").and_then(JsonTree::as_str);
+            let name = id.map(|id| self.machine_names.display_name(id).to_owned().into());
+            row.insert("hostname", name.map_or(JsonTree::Null, JsonTree::Text));
         }
         Some(row)
     }
@@ -231,12 +233,13 @@ impl<'a> ResponsePrinter<'a> {
                 continue;
             };
             let start = if self.rows.is_empty() { "[" } else { "," };
-            self.rows.push(to_outcome(&row));
+            let outcome = to_outcome(&row);
             printed = printed.and_then(|()| {
                 let item =
                     to_json_list_item(row).map_err(|error| Error::decode(error.to_string()))?;
                 self.output.write_text(&[start, &item].concat())
             });
+            self.rows.push(outcome);
         }
         printed?;
         self.output.write_text(if self.rows.is_empty() {
@@ -318,13 +321,13 @@ pub(crate) fn returns_list(call: &Definition) -> bool {
 /// The fields that are needed to report partial failures, even if no column shows them.
 const OUTCOME_FIELDS: [&str; 5] = ["system_id", "hostname", "code", "message", "unchanged"];
 
-fn to_outcome(row: &Value) -> Value {
+fn to_outcome(row: &JsonTree<'_>) -> Value {
     match row {
-        Value::Object(fields) => OUTCOME_FIELDS
+        JsonTree::Object(_) => OUTCOME_FIELDS
             .iter()
-            .filter_map(|name| Some((*name, fields.get(*name)?.clone())))
+            .filter_map(|name| Some((*name, row.get(name)?.to_value())))
             .collect(),
-        id => id.clone(),
+        id => id.to_value(),
     }
 }
 

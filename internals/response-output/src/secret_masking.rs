@@ -5,15 +5,16 @@ use memchr::memchr2;
 use sdk_transport::Error;
 use sdk_transport::definition::{Field, Record, Type};
 use sdk_transport::redact::{MASK, TEXT_MASK};
-use serde_json::{Map, Value, json};
+use serde_json::Value;
 
+use super::JsonTree;
 use super::text_masking::{is_credential, mask_credentials, names_secret};
 
 /// The fields with a link that grants access.
 const ACCESS_LINKS: [&str; 3] = ["activation_link", "anon_resource_uri", "import_link"];
 
 /// Masks the secrets in a response of type `kind`.
-pub fn mask_secrets(kind: &Type, value: &mut Value) {
+pub fn mask_secrets(kind: &Type, value: &mut JsonTree<'_>) {
     mask_declared_secrets(kind, value);
 
     // A response without a model is the file or setting that the user has asked for.
@@ -47,14 +48,20 @@ pub fn mask_document_secrets(value: &mut Value) {
         }
     }
 
-    let original = value.clone();
-    mask_undeclared_secrets(value, false);
+    let original = value.take();
+    *value = without_undeclared_secrets(&original);
     unify_masks(value, &original);
 }
 
+fn without_undeclared_secrets(value: &Value) -> Value {
+    let mut tree = JsonTree::from_value(value);
+    mask_undeclared_secrets(&mut tree, false);
+    tree.to_value()
+}
+
 /// Masks the values whose type says that they are secret.
-fn mask_declared_secrets(kind: &Type, value: &mut Value) {
-    let by_record = |record: &Record, value: &mut Value| {
+fn mask_declared_secrets(kind: &Type, value: &mut JsonTree<'_>) {
+    let by_record = |record: &Record, value: &mut JsonTree<'_>| {
         // Most fields are plain values, and a long list has millions of them.
         let may_be_secret = |field: &&Field| match field.kind.required().0 {
             Type::Text => ACCESS_LINKS.contains(&field.name),
@@ -63,10 +70,10 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
         };
         for field in record.fields.iter().filter(may_be_secret) {
             match value.get_mut(field.name) {
-                Some(Value::String(link))
+                Some(JsonTree::Text(link))
                     if ACCESS_LINKS.contains(&field.name) && !link.is_empty() =>
                 {
-                    MASK.clone_into(link);
+                    *link = MASK.into();
                 }
                 Some(value) => mask_declared_secrets(&field.kind, value),
                 None => {}
@@ -75,26 +82,26 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
     };
 
     match (kind.required().0, value) {
-        (Type::Secret, value) if !value.is_null() => *value = json!(MASK),
-        (Type::Secrets, Value::Object(parameters)) => {
+        (Type::Secret, value) if *value != JsonTree::Null => *value = JsonTree::Text(MASK.into()),
+        (Type::Secrets, JsonTree::Object(parameters)) => {
             for (name, value) in parameters {
                 // The power parameters of several machines are nested under their system IDs.
-                if value.is_object() {
+                if matches!(value, JsonTree::Object(_)) {
                     mask_declared_secrets(kind, value);
                 } else if PowerParameters::is_secret(name) {
-                    *value = json!(MASK);
+                    *value = JsonTree::Text(MASK.into());
                 }
             }
         }
-        (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), Value::Array(values)) => {
+        (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), JsonTree::List(values)) => {
             values
                 .iter_mut()
                 .for_each(|value| mask_declared_secrets(kind, value));
         }
-        (Type::Map(kind), Value::Object(values)) => {
+        (Type::Map(kind), JsonTree::Object(values)) => {
             values
-                .values_mut()
-                .for_each(|value| mask_declared_secrets(kind, value));
+                .iter_mut()
+                .for_each(|(_, value)| mask_declared_secrets(kind, value));
         }
         (Type::Record(record), value) => by_record(record(), value),
         (Type::OneOf(records), value) => {
@@ -107,37 +114,42 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
 }
 
 /// Masks passwords in URLs and, except in an export, every value whose name says that it is a credential.
-fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
+fn mask_undeclared_secrets(value: &mut JsonTree<'_>, is_export: bool) {
+    let holds_credential = !is_export && has_credential_value(value);
     match value {
-        Value::String(text) if memchr2(b':', b'=', text.as_bytes()).is_some() => {
+        JsonTree::Text(text) if memchr2(b':', b'=', text.as_bytes()).is_some() => {
             if !is_export && let Some(masked) = mask_embedded_json(text) {
-                *text = masked;
+                *text = masked.into();
                 return;
             }
 
             if let Some(hidden) = mask_url_passwords(text) {
                 // Pack values can be pasted into a document, so they get the mask that every client refuses.
                 *text = if hidden.contains('\n') {
-                    hidden.replace(&format!(":{MASK}@"), &format!(":{TEXT_MASK}@"))
-                } else {
                     hidden
+                        .replace(&format!(":{MASK}@"), &format!(":{TEXT_MASK}@"))
+                        .into()
+                } else {
+                    hidden.into()
                 };
             }
             if !is_export {
-                *text = mask_credentials(text);
+                *text = mask_credentials(text).into();
             }
         }
-        Value::Array(values) => values
+        JsonTree::List(values) => values
             .iter_mut()
             .for_each(|value| mask_undeclared_secrets(value, is_export)),
-        Value::Object(fields) => {
-            let holds_credential = !is_export && has_credential_value(fields);
+        JsonTree::Object(fields) => {
             for (name, value) in fields {
-                if matches!(value, Value::Null | Value::Bool(_) | Value::Number(_)) {
+                if matches!(
+                    value,
+                    JsonTree::Null | JsonTree::Bool(_) | JsonTree::Number(_)
+                ) {
                     continue;
                 }
                 if !is_export {
-                    let is_own_value = holds_credential && VALUE_FIELDS.contains(&name.as_str());
+                    let is_own_value = holds_credential && VALUE_FIELDS.contains(&&**name);
                     mask_named_value(if is_own_value { "password" } else { name }, value);
                 }
                 mask_undeclared_secrets(value, is_export);
@@ -148,10 +160,10 @@ fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
 }
 
 /// Whether an object says that its value is a credential.
-fn has_credential_value(fields: &Map<String, Value>) -> bool {
-    let text = |name| fields.get(name).and_then(Value::as_str);
-    names_secret(text("name").unwrap_or_default())
-        || fields.get("is_sensitive") == Some(&Value::Bool(true))
+fn has_credential_value(object: &JsonTree<'_>) -> bool {
+    let text = |name| object.get(name).and_then(JsonTree::as_str);
+    text("name").is_some_and(names_secret)
+        || object.get("is_sensitive") == Some(&JsonTree::Bool(true))
         || text("type") == Some("password")
 }
 
@@ -161,13 +173,13 @@ pub const SECRECY_FIELDS: [&str; 3] = ["name", "is_sensitive", "type"];
 /// The fields that hold the value of a variable, a macro or a script parameter.
 const VALUE_FIELDS: [&str; 3] = ["value", "default", "default_value"];
 
-fn mask_named_value(name: &str, value: &mut Value) {
+fn mask_named_value(name: &str, value: &mut JsonTree<'_>) {
     match value {
-        Value::String(text) if is_credential(name, text) => TEXT_MASK.clone_into(text),
-        Value::Object(fields) => {
+        JsonTree::Text(text) if is_credential(name, text) => *text = TEXT_MASK.into(),
+        JsonTree::Object(fields) => {
             let own = fields
                 .iter_mut()
-                .filter(|(field, _)| VALUE_FIELDS.contains(&field.as_str()));
+                .filter(|(field, _)| VALUE_FIELDS.contains(&&**field));
             own.for_each(|(_, value)| mask_named_value(name, value));
         }
         _ => {}
@@ -177,8 +189,7 @@ fn mask_named_value(name: &str, value: &mut Value) {
 /// Returns `None` unless the text is a JSON object or list.
 fn mask_embedded_json(text: &str) -> Option<String> {
     let original: Value = text.starts_with(['{', '[']).then(|| text.parse().ok())??;
-    let mut masked = original.clone();
-    mask_undeclared_secrets(&mut masked, false);
+    let masked = without_undeclared_secrets(&original);
     Some(if masked == original {
         text.to_owned()
     } else {
@@ -225,31 +236,35 @@ pub fn mask_url_passwords(text: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
+
+    fn to_masked_text(kind: &Type, value: &Value) -> String {
+        let mut tree = JsonTree::from_value(value);
+        mask_secrets(kind, &mut tree);
+        tree.to_value().to_string()
+    }
 
     #[test]
     fn secrets_in_responses_are_masked() {
         let (_, entry) =
             sdk_transport::definition::find::<palette_client::Client>("CloudAccounts.list")
                 .expect("it is known");
-        let mut listed = json!([{"metadata": {"name": "lab"}, "spec": {"api_key": "a:b:c"}}]);
-        mask_secrets(&entry.definition.answer, &mut listed);
-        assert!(!listed.to_string().contains("a:b:c"), "{listed}");
+        let listed = json!([{"metadata": {"name": "lab"}, "spec": {"api_key": "a:b:c"}}]);
+        let listed = to_masked_text(&entry.definition.answer, &listed);
+        assert!(!listed.contains("a:b:c"), "{listed}");
     }
 
     #[test]
     fn pack_values_in_a_notification_are_masked() {
         let values = "db:\n  password: tulip\n  url: postgres://app:tulip@db/shop\n";
-        let mut notification = json!({"action": {"events": {"web": {"values": values, "pack": json!({"values": values}).to_string()}}}});
-        mask_secrets(
+        let notification = json!({"action": {"events": {"web": {"values": values, "pack": json!({"values": values}).to_string()}}}});
+        let notification = to_masked_text(
             &<palette_client::Notification as sdk_transport::definition::Described>::TYPE,
-            &mut notification,
+            &notification,
         );
-        assert_eq!(
-            notification.to_string().matches(TEXT_MASK).count(),
-            4,
-            "{notification}"
-        );
+        assert_eq!(notification.matches(TEXT_MASK).count(), 4, "{notification}");
     }
 
     #[test]
