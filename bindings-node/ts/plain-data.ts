@@ -8,7 +8,7 @@
 import { types } from 'node:util';
 
 import { invalidInput } from './error.js';
-import { Expansion } from './expansion.js';
+import { type Expansion, withBoundedExpansion } from './expansion.js';
 import { isSecret } from './secret.js';
 
 /**
@@ -35,9 +35,12 @@ type Path = (string | number)[];
  * @throws {@link InvalidInputError} with the path of any value that cannot be converted.
  */
 export function plain(given: unknown, note = (fields: object, _original: object): object => fields): unknown {
+  return withBoundedExpansion((expansion) => convert(given, note, expansion));
+}
+
+function convert(given: unknown, note: (fields: object, original: object) => object, expansion: Expansion): unknown {
   const path: Path = [];
   const around: object[] = [];
-  const expansion = new Expansion();
 
   function read(value: unknown): unknown {
     expansion.count(value);
@@ -61,7 +64,9 @@ export function plain(given: unknown, note = (fields: object, _original: object)
   function readObject(value: object): unknown {
     if (around.includes(value)) refuse(path, 'a circular reference');
     around.push(value);
-    const found = expansion.enter(value, () => (Array.isArray(value) ? readList(value) : readFields(value)));
+    const isRepeated = expansion.enter(value);
+    const found = Array.isArray(value) ? readList(value) : readFields(value);
+    if (isRepeated) expansion.leaveRepeated();
     around.pop();
     return found;
   }
@@ -84,7 +89,9 @@ export function plain(given: unknown, note = (fields: object, _original: object)
     if (meaning !== value) return read(meaning);
     const fields = value as Fields;
     let changed: Fields | undefined;
-    for (const name of Object.keys(fields)) {
+    // V8 reads fields much faster in `for…in` than by the names from `Object.keys`.
+    for (const name in fields) {
+      if (!Object.prototype.hasOwnProperty.call(fields, name)) continue;
       const field = fields[name];
       path.push(name);
       const found = read(field);
@@ -127,13 +134,18 @@ function meaningOf(value: object, path: Path): unknown {
     // An invalid Date serializes as `null`.
     if (said !== value) return said ?? refuse(path, `${kindOf(value)} without a value`);
   }
-  if (isPlain && Object.keys(value).length > 0) return value;
+  if (isPlain && hasFields(value)) return value;
   if (typeof (value as { then?: unknown }).then === 'function') refuse(path, 'a promise', 'add the missing `await`');
   if (Symbol.iterator in value) refuse(path, kindOf(value), 'convert it with `Object.fromEntries(…)` or `Array.from(…)`');
   const { fields, hides } = readable(value);
   if (Object.keys(fields).length > 0) return fields;
   if (hides) refuse(path, `${kindOf(value)} whose fields cannot be read`, 'pass a plain object');
   return isPlain ? value : fields;
+}
+
+function hasFields(value: object): boolean {
+  for (const name in value) if (Object.prototype.hasOwnProperty.call(value, name)) return true;
+  return false;
 }
 
 /** Whether this is the root prototype. Test runners have separate roots for the runner and for the tests. */

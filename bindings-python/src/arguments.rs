@@ -20,7 +20,7 @@ use serde_json::{Map, Value, json};
 
 use crate::data::{Unsaid, type_name};
 use crate::error::to_py_err;
-use crate::expansion::{MAX_DEPTH, check_expansion, is_builtin_container};
+use crate::expansion::{DeferredCheck, MAX_DEPTH, is_builtin_container};
 use crate::model::{Model, decode_error};
 use crate::secret::Secret;
 
@@ -83,13 +83,14 @@ fn convert<T>(
 ) -> PyResult<T> {
     let conversion = Conversion {
         convert_model,
+        converted: Cell::new(0),
         exception: Cell::new(None),
     };
     let root = Part {
         value,
         place: Place::Root(place),
         depth: 0,
-        is_size_checked: false,
+        size_check: None,
         conversion: &conversion,
     };
     write(&root).map_err(|error| {
@@ -100,6 +101,8 @@ fn convert<T>(
 
 struct Conversion {
     convert_model: fn(&Model) -> PyResult<Value>,
+    /// The number of values so far.
+    converted: Cell<usize>,
     /// The exception that has ended the conversion. A serializer's error can hold only text.
     exception: Cell<Option<PyErr>>,
 }
@@ -127,8 +130,8 @@ struct Part<'a, 'py> {
     value: &'a Bound<'py, PyAny>,
     place: Place<'a>,
     depth: usize,
-    /// Whether [`check_expansion`] has covered this value.
-    is_size_checked: bool,
+    /// The check of an enclosing value that covers this one.
+    size_check: Option<&'a DeferredCheck<'a, 'py>>,
     conversion: &'a Conversion,
 }
 
@@ -147,9 +150,6 @@ impl<'a, 'py> Part<'a, 'py> {
         let value = self.value;
         if self.depth > MAX_DEPTH {
             return Err(self.refuse("the value is nested too deeply or contains itself"));
-        }
-        if !self.is_size_checked {
-            check_expansion(value)?;
         }
 
         if let Ok(text) = value.cast::<PyString>() {
@@ -259,9 +259,13 @@ impl Serialize for Part<'_, '_> {
             self.conversion.exception.set(Some(exception));
             S::Error::custom("Python raised an exception")
         };
+        let own_check = DeferredCheck::new(self.value);
+        let size_check = self.size_check.unwrap_or(&own_check);
+        let counted = size_check.count(self.value, &self.conversion.converted);
+        counted.map_err(fail)?;
         let parts = || Part {
             depth: self.depth + 1,
-            is_size_checked: is_builtin_container(self.value),
+            size_check: is_builtin_container(self.value).then_some(size_check),
             ..*self
         };
 

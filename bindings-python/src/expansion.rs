@@ -2,6 +2,7 @@
 //!
 //! `yaml.safe_load` turns aliases into shared lists, so a text of 500 bytes can stand for a billion values.
 
+use std::cell::Cell;
 use std::collections::HashMap;
 
 use pyo3::prelude::*;
@@ -42,6 +43,35 @@ pub(crate) fn check_expansion(value: &Bound<'_, PyAny>) -> PyResult<()> {
     Err(to_py_err(&error))
 }
 
+/// Calls [`check_expansion`] once a conversion has passed the free values, which few arguments do.
+pub(crate) struct DeferredCheck<'a, 'py> {
+    value: &'a Bound<'py, PyAny>,
+    is_done: Cell<bool>,
+}
+
+impl<'a, 'py> DeferredCheck<'a, 'py> {
+    pub(crate) const fn new(value: &'a Bound<'py, PyAny>) -> Self {
+        let is_done = Cell::new(false);
+        Self { value, is_done }
+    }
+
+    /// Adds a part of the value to the number of `converted` values.
+    pub(crate) fn count(&self, part: &Bound<'_, PyAny>, converted: &Cell<usize>) -> PyResult<()> {
+        converted.set(converted.get() + 1 + text_size(part));
+        if converted.get() > FREE_VALUES && !self.is_done.replace(true) {
+            check_expansion(self.value)?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns the further values that a long string counts as.
+fn text_size(value: &Bound<'_, PyAny>) -> usize {
+    let is_text = value.is_instance_of::<PyString>() || value.is_instance_of::<PyBytes>();
+    let length = is_text.then(|| value.len().ok()).flatten();
+    length.unwrap_or_default() / CHARACTERS_PER_VALUE
+}
+
 #[derive(Default)]
 struct Sizes {
     /// The expanded size of each container and long string, by its address. The argument keeps them alive.
@@ -54,9 +84,7 @@ impl Sizes {
     /// Returns the number of values that this one expands to.
     fn measure(&mut self, value: &Bound<'_, PyAny>, depth: usize) -> usize {
         self.stored += 1;
-        let is_text = value.is_instance_of::<PyString>() || value.is_instance_of::<PyBytes>();
-        let length = is_text.then(|| value.len().ok()).flatten();
-        let text_size = length.unwrap_or_default() / CHARACTERS_PER_VALUE;
+        let text_size = text_size(value);
         // The conversion reports a value that is too deep.
         if text_size == 0 && (!is_builtin_container(value) || depth > MAX_DEPTH) {
             return 1;

@@ -177,18 +177,25 @@ def _converter(hint: Any, reuse_lists: bool) -> Callable[[Any], Any]:
     """Interprets a type hint once, and returns the function that converts a dict or a list of that type."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin in (Union, types.UnionType):
-        return _union_converter(arguments, reuse_lists)
+        is_plain = all(_converter(option, reuse_lists) is _unchanged for option in arguments)
+        return _unchanged if is_plain else _union_converter(arguments, reuse_lists)
     if origin is list:
         return _list_converter(arguments[0], reuse_lists)
     if origin is dict:
         return lambda value: {key: shaped(arguments[1], it) for key, it in value.items()} if isinstance(value, dict) else value
     if _is_data(hint):
         return _data_converter(hint, reuse_lists)
-    return lambda value: value
+    return _unchanged
+
+
+def _unchanged(value: Any) -> Any:
+    return value
 
 
 def _list_converter(element_hint: Any, reuse_lists: bool) -> Callable[[Any], Any]:
     convert_element = _converter(element_hint, reuse_lists)
+    if reuse_lists and convert_element is _unchanged:
+        return _unchanged
 
     def convert(value: Any) -> Any:
         if not isinstance(value, list):
@@ -206,20 +213,21 @@ def _data_converter(cls: type[Data], reuse_lists: bool) -> Callable[[Any], Any]:
     def convert(fields: Any) -> Any:
         if not isinstance(fields, dict):
             return fields
-        converters = _field_converters(cls, reuse_lists)
         made: dict[str, Any] = dict.__new__(cls)
         dict.update(made, fields)
-        for key, value in fields.items():
-            if isinstance(value, _CONTAINERS) and key in converters:
-                made[key] = converters[key](value)
+        for key, convert_field in _field_converters(cls, reuse_lists):
+            if key in fields and isinstance(value := fields[key], _CONTAINERS):
+                made[key] = convert_field(value)
         return made
 
     return convert
 
 
 @functools.cache
-def _field_converters(cls: type[Data], reuse_lists: bool) -> dict[str, Callable[[Any], Any]]:
-    return {key: _converter(hint, reuse_lists) for key, hint in _hints(cls).items()}
+def _field_converters(cls: type[Data], reuse_lists: bool) -> list[tuple[str, Callable[[Any], Any]]]:
+    """Omits the fields that need no conversion, which most are."""
+    converters = ((key, _converter(hint, reuse_lists)) for key, hint in _hints(cls).items())
+    return [(key, convert) for key, convert in converters if convert is not _unchanged]
 
 
 def _union_converter(options: tuple[Any, ...], reuse_lists: bool) -> Callable[[Any], Any]:
