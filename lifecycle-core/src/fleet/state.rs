@@ -39,6 +39,14 @@ impl ClusterStates {
     pub(crate) fn state_of(&self, cluster: &Cluster<'_>) -> State {
         self.0[cluster.number]
     }
+
+    /// Whether the cluster reserves all of its machines at once.
+    pub(crate) fn is_being_created(&self, cluster: &Cluster<'_>) -> bool {
+        matches!(
+            self.state_of(cluster),
+            State::Pending | State::Provisioning | State::Installing
+        )
+    }
 }
 
 /// The state of a cluster or gateway.

@@ -1,7 +1,6 @@
 //! Determines whether one more free machine could have changed a decision.
 
 use super::DecisionDraft;
-use crate::State;
 use crate::fleet::{Cluster, ClusterStates, Fleet};
 
 /// Returns `false` only if no rule has found too few free machines, and none depends on their exact number.
@@ -15,10 +14,7 @@ pub(crate) fn could_use_spare_machine(
     // A new cluster reserves all its machines, and Contract First drains one node for each free machine.
     let counts_machines = |cluster: &Cluster<'_>| {
         cluster.is_pcg
-            || matches!(
-                states.state_of(cluster),
-                State::Pending | State::Provisioning | State::Installing
-            )
+            || states.is_being_created(cluster)
             || cluster.pools.iter().any(|pool| pool.unavailable > 0)
     };
     let supply = &fleet.supply;

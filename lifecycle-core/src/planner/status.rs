@@ -158,7 +158,9 @@ fn cluster_status(
         out,
     };
     let status = |p: &Pool<'_>| (p.spec.id.clone(), context.pool_status(p));
-    let pools: BTreeMap<String, PoolStatus> = cluster.pools.iter().map(status).collect();
+    // `collect` would first copy and sort the large entries.
+    let mut pools: BTreeMap<String, PoolStatus> = BTreeMap::new();
+    pools.extend(cluster.pools.iter().map(status));
 
     let progress = if state.is_terminating() {
         let waits = summary.stopped.contains(&cluster.number)

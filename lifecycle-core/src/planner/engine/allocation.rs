@@ -19,6 +19,11 @@ pub(crate) fn allocate_machines(
     stopped: &BTreeSet<usize>,
     out: &mut DecisionDraft<'_>,
 ) {
+    // Most decisions need no machine, and so need not rank the free ones.
+    if out.demands.is_empty() && !fleet.clusters.iter().any(|c| states.is_being_created(c)) {
+        return;
+    }
+
     let mut demands = core::mem::take(&mut out.demands);
     demands.stable_sort_by_key(|d| {
         let pool = fleet.clusters[d.cluster_at].pools[d.pool_at]
