@@ -277,17 +277,13 @@ async fn plan_offline(
 
     let spare_machines = arguments.spare_machines;
     let max_lost = arguments.max_lost;
-    let (versions, previews) = run_cancellable(move |is_cancelled| {
+    let schedule = arguments.schedule.to_options();
+    let (versions, previews, estimate) = run_cancellable(move |is_cancelled| {
         let previews = preview_versions(&versions, spare_machines, max_lost, is_cancelled);
-        (versions, previews)
+        let estimate = estimate_offline(&versions, &previews, spare_machines, schedule);
+        (versions, previews, estimate)
     })
     .await?;
-    let estimate = estimate_offline(
-        &versions,
-        &previews,
-        spare_machines,
-        arguments.schedule.to_options(),
-    );
 
     let mut planned = Vec::new();
     let mut views = Vec::new();
