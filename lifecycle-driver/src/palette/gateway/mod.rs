@@ -27,6 +27,7 @@ use url::Url;
 use super::context::Context;
 use super::store::gateway_cluster::MIN_DISK_GIB;
 
+use crate::document::secrets::rate_unset_secret;
 use crate::problem::{Problem, problems_to_error};
 
 pub use self::install::InstalledGateway;
@@ -80,6 +81,22 @@ fn refers_to_current_api_key(source: &SecretSource, variable: &str) -> bool {
     }
 }
 
+fn own_palette_key(access: &PaletteAccess) -> Option<&SecretSource> {
+    let key = access.api_key.as_ref();
+    key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY"))
+}
+
+/// Returns the warning of a plan that lacks the document's key, and reads the same Palette with the driver's.
+fn unset_key_warning(context: &Context, gateway: &GatewayDocument) -> Option<Problem> {
+    let access = gateway.palette.as_ref()?;
+    if !context.assumes_secrets || !is_drivers_palette(context, access) {
+        return None;
+    }
+    let error = read_secret("`palette.api_key`", own_palette_key(access)?).err()?;
+    let problem = Problem::from_error(&error).with_path("/palette/api_key");
+    Some(rate_unset_secret(problem, context.assumes_secrets))
+}
+
 /// Returns a context for the Palette URL and API key in a gateway document. Fails if the key is missing, or if the
 /// driver's key belongs to another Palette.
 pub(crate) fn context_for_gateway(
@@ -93,8 +110,8 @@ pub(crate) fn context_for_gateway(
 
     let current = context.palette.base_url();
     let is_current = is_drivers_palette(context, access);
-    let key = access.api_key.as_ref();
-    let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
+    let key = own_palette_key(access).filter(|_| unset_key_warning(context, gateway).is_none());
+    let Some(key) = key else {
         if is_current {
             return Ok(context.clone());
         }

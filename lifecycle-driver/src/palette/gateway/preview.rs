@@ -7,7 +7,10 @@ use sdk_transport::Error;
 use super::bootstrap::BootstrapCluster;
 use super::fixed_values::compare_fixed_values;
 use super::preflight::preflight_gateway;
-use super::{context_for_gateway, installed_gateway_to_cluster_document, to_cluster_document};
+use super::{
+    context_for_gateway, installed_gateway_to_cluster_document, to_cluster_document,
+    unset_key_warning,
+};
 use crate::document::empty_value_errors;
 use crate::gate::{Assessment, Proposal};
 use crate::palette::commands::preview::assess_existing_cluster;
@@ -71,6 +74,10 @@ pub(crate) async fn assess_gateway(
     }
 
     let preview = &mut assessed.preview;
+    let warning = unset_key_warning(context, gateway);
+    preview
+        .warnings
+        .extend(warning.map(|it| it.with_position(positions)));
     preview.is_new = found.is_none();
     if found.is_some_and(|found| !found.is_running()) {
         if size == 0 {

@@ -698,3 +698,38 @@ async fn shortage_in_an_update_plan_points_to_the_gateway_document() {
     assert_eq!(blocker.position.unwrap().line, 5);
     assert!(!plan.to_string().contains("control_plane"), "{plan}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn unset_palette_key_is_a_warning_of_the_plan_and_stops_apply() {
+    let fixture = start_palette().await;
+    let with_url = |url: &str| {
+        let access = format!("palette: {{url: '{url}', api_key: {{env: NO_SUCH_VARIABLE}}}}\n");
+        let text = SMALL.replace("NAME", "edge") + &access;
+        read_checked_gateway(&text).unwrap().0
+    };
+    let document = with_url(&fixture.testbed.palette_url());
+    let writes = write_summaries(&fixture.testbed).len();
+
+    let plan = fixture.driver.preview(&document).await.unwrap();
+    assert!(plan.feasible && plan.is_new, "{plan}");
+    let warnings = plan.warnings.iter();
+    let about_key = warnings.filter(|it| it.path == "/palette/api_key");
+    assert_eq!(about_key.count(), 1, "{plan}");
+
+    assert!(!fixture.driver.check(&document).await.ok);
+    let folder = tempfile::tempdir().unwrap();
+    let driver = fixture.driver.clone();
+    let driver = driver.gateway_manifest(folder.path().join("gateway.yaml"));
+    let error = driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap_err();
+    assert!(error.to_string().contains("NO_SUCH_VARIABLE"), "{error}");
+    assert_eq!(write_summaries(&fixture.testbed).len(), writes);
+
+    // The driver's key must not go to another Palette.
+    let elsewhere = with_url("http://127.0.0.9:1");
+    let plan = fixture.driver.preview(&elsewhere).await.unwrap();
+    assert!(!plan.feasible, "{plan}");
+    assert!(plan.to_string().contains("NO_SUCH_VARIABLE"), "{plan}");
+}
