@@ -224,6 +224,11 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
     yaml::parse_generated_file(text).map_err(|finding| DocumentError::not_yaml(text, finding))
 }
 
+/// Like [`read_tree`], for a text that need not be YAML. Saves the search for a helpful error.
+pub(crate) fn try_read_tree(text: &str) -> Option<Node> {
+    yaml::parse_generated_file(text).ok()
+}
+
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
 ///
 /// # Errors

@@ -15,8 +15,7 @@ use super::variables::omits_secret_default;
 use crate::Problem;
 use crate::palette::store::cluster::build_warning;
 use crate::palette::store::packs::same_pack_values;
-use crate::palette::store::profile_values::list_value_changes;
-use crate::palette::store::profile_values::{opaque_values, value_settings};
+use crate::palette::store::values_diff::ValuesDiff;
 use crate::plan::diff::diff_fields;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{ADDED, CHANGED, PlannedSettings, REMOVED};
@@ -167,6 +166,8 @@ impl ContentDiff {
         let subject = format!("pack {}", desired.pack.name);
         let pack = &desired.pack;
         let part = || Part::Pack(pack.name.clone());
+        let old_values = current.map_or(&desired.defaults, |current| &current.pack.values);
+        let diff = ValuesDiff::new(&pack.name, old_values, &pack.values);
         match current.map(|current| &current.pack) {
             None if pack.resolved_version().is_empty() => {}
             None => self.add(part(), Add, &subject, pack.resolved_version()),
@@ -189,11 +190,7 @@ impl ContentDiff {
             }
             Some(old) if !same_pack_values(&old.values, &pack.values) => {
                 self.add_values_change(&pack.name);
-                self.bind_earlier_value(
-                    &subject,
-                    "values",
-                    opaque_values(&old.values, &pack.values),
-                );
+                self.bind_earlier_value(&subject, "values", diff.opaque_values());
             }
             Some(old) if has_masked_value(&old.values) && !has_masked_value(&pack.values) => {
                 self.masked.push(format!("the passwords of {subject}"));
@@ -205,14 +202,9 @@ impl ContentDiff {
             self.parts.insert(Part::Values(pack.name.clone()));
         }
 
-        let old_values = current.map_or(&desired.defaults, |current| &current.pack.values);
-        self.pack_values.extend(list_value_changes(
-            profile,
-            &pack.name,
-            [&desired.defaults, old_values, &pack.values],
-        ));
-        self.settings
-            .extend(value_settings(&pack.name, old_values, &pack.values));
+        self.pack_values
+            .extend(diff.list(profile, &desired.defaults));
+        self.settings.extend(diff.to_settings());
 
         let manifests = current.map_or(&[][..], |current| &current.manifests);
         for manifest in &desired.manifests {

@@ -21,3 +21,4 @@ pub(crate) mod role_bindings;
 pub(crate) mod rollout_record;
 pub(crate) mod schedules;
 pub(crate) mod stored_forms;
+pub(crate) mod values_diff;

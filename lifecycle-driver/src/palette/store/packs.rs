@@ -9,8 +9,8 @@ use lifecycle_core::spec::{
 use palette_client::{ClusterProfile, MASK, Pack, PackLayer, has_masked_value};
 use serde_json::{Map, Value};
 
-use super::profile_values::changed_paths;
-use crate::document::{read_tree, write};
+use super::values_diff::changed_paths;
+use crate::document::{try_read_tree, write};
 
 pub(crate) fn published_packs(profile: &ClusterProfile) -> &[Pack] {
     let published = profile.spec.published.as_ref();
@@ -234,7 +234,7 @@ pub(crate) fn has_yaml_key_line(text: &str, name: &str) -> bool {
 }
 
 pub(crate) fn parse_yaml_or_null(text: &str) -> Value {
-    read_tree(text).map_or(Value::Null, |tree| tree.to_json())
+    try_read_tree(text).map_or(Value::Null, |tree| tree.to_json())
 }
 
 /// Returns whether each key occurs at least once, and always with the desired value.

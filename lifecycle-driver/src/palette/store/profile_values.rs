@@ -2,19 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::Code;
 use lifecycle_core::spec::Patch;
-use lifecycle_core::{Code, PackValueChange};
 use pack_values::{
     DroppedEntries, Path, Preset, UnknownPath, Values, check_syntax, redact_key,
     referenced_variables,
 };
-use palette_client::{Pack, PackPreset, has_masked_value};
+use palette_client::{Pack, PackPreset};
 
 use crate::Problem;
 use crate::document::looks_like_path;
 use crate::document::pack_files::is_values_path;
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::PlannedSettings;
 
 const MAX_NAMED_ENTRIES: usize = 20;
 
@@ -348,73 +347,4 @@ pub(crate) fn check_variable_references(
         Problem::new(Code::NotFound, path, message).hint(hint)
     });
     problems.collect()
-}
-
-/// Returns the paths that differ, or `None` if either text cannot be read. A masked password equals any value.
-pub(crate) fn changed_paths(old: &str, new: &str) -> Option<Vec<Path>> {
-    if old == new {
-        return Some(Vec::new());
-    }
-    let changes = Values::parse(old)
-        .ok()?
-        .changes_to(&Values::parse(new).ok()?);
-    Some(changes.iter().map(|change| change.path().clone()).collect())
-}
-
-/// Lists the changes from `old` to `new`. Those that differ from `defaults` come first, because the user wrote them.
-pub(crate) fn list_value_changes(
-    profile: &str,
-    pack: &str,
-    [defaults, old, new]: [&str; 3],
-) -> Vec<PackValueChange> {
-    let mut changes = diff_values(old, new);
-    if changes.is_empty() {
-        return Vec::new();
-    }
-
-    let overridden: BTreeSet<_> = changed_paths(defaults, new)
-        .unwrap_or_default()
-        .into_iter()
-        .collect();
-    changes.sort_by_cached_key(|change| !overridden.contains(change.path()));
-
-    changes
-        .iter()
-        .map(|change| {
-            let mut listed = PackValueChange::default();
-            listed.profile = profile.to_owned();
-            listed.pack = pack.to_owned();
-            listed.path = change.path().to_string();
-            [listed.old, listed.new] = change.displayed_values();
-            listed
-        })
-        .collect()
-}
-
-/// Returns the entries for the values of a pack that change from `old` to `new`.
-pub(crate) fn value_settings(pack: &str, old: &str, new: &str) -> PlannedSettings {
-    let mut settings = PlannedSettings::default();
-    let path = format!("packs/{}/values", escape_pointer(pack));
-    for change in diff_values(old, new) {
-        let path = format!("{path}/{}", escape_pointer(&change.path().to_string()));
-        settings.change_secret(path, change.old_value_unless_masked());
-    }
-    settings
-}
-
-/// Values that a response omits, or that cannot be parsed, have no single differences.
-fn diff_values(old: &str, new: &str) -> Vec<pack_values::Change> {
-    if old == new || old.is_empty() || new.is_empty() {
-        return Vec::new();
-    }
-    match (Values::parse(old), Values::parse(new)) {
-        (Ok(before), Ok(after)) => before.changes_to(&after),
-        _ => Vec::new(),
-    }
-}
-
-/// Returns the old values as a whole, if [`value_settings`] cannot bind them one by one.
-pub(crate) fn opaque_values(old: &str, new: &str) -> Option<String> {
-    let is_known = !old.is_empty() && !has_masked_value(old);
-    (is_known && diff_values(old, new).is_empty()).then(|| lifecycle_core::spec::pack_values(old))
 }

@@ -18,13 +18,12 @@ use crate::palette::store::packs::{
     describe_pack, desired_pack_values, pack_uses_variable, published_packs, same_pack_values,
 };
 use crate::palette::store::password_digest::password_key;
-use crate::palette::store::profile_values::{
-    check_variable_references, list_value_changes, opaque_values, value_settings,
-};
+use crate::palette::store::profile_values::check_variable_references;
 use crate::palette::store::profiles::{
     AttachedProfile, ObservedProfiles, ProfileUpdate, ResolvedProfile, pack_path, scope_of,
     variable_path,
 };
+use crate::palette::store::values_diff::ValuesDiff;
 use crate::plan::settings::{NOT_SET, PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
 use crate::warning_codes::NOT_VERIFIED;
@@ -259,24 +258,18 @@ impl<'a> ProfileComparison<'a> {
             .or(kept.map(|kept| &kept.values))
             .unwrap_or(&pack.values);
 
-        let texts = [&*pack.values, &current.unwrap_or(pack).values, values];
-        self.value_changes.extend(list_value_changes(
-            &self.resolved.profile.metadata.name,
-            name,
-            texts,
-        ));
-        self.settings.extend(value_settings(name, texts[1], values));
-        if let Some(current) = current.filter(|current| !same_pack_values(&current.values, values))
-        {
+        let diff = ValuesDiff::new(name, &current.unwrap_or(pack).values, values);
+        let profile = &self.resolved.profile.metadata.name;
+        self.value_changes.extend(diff.list(profile, &pack.values));
+        self.settings.extend(diff.to_settings());
+        let is_changed = current.is_some_and(|current| !same_pack_values(&current.values, values));
+        if is_changed {
             let path = format!("{}/values", pack_path(name));
-            self.settings
-                .change_secret(path, opaque_values(&current.values, values));
+            self.settings.change_secret(path, diff.opaque_values());
         }
 
-        let differs = |current: &Pack| {
-            self.resolved.skips_pending_update || !same_pack_values(&current.values, values)
-        };
-        let has_override = resets_password || overridden.is_some_and(differs);
+        let differs = self.resolved.skips_pending_update || is_changed;
+        let has_override = resets_password || (overridden.is_some() && differs);
         self.omissions
             .extend(omitted_pack(self.resolved, pack, values, has_override));
 
@@ -295,7 +288,7 @@ impl<'a> ProfileComparison<'a> {
             }
             // Some responses omit the values, which is not a difference.
             Some(current) if current.values.is_empty() || values.is_empty() => {}
-            Some(current) if !same_pack_values(&current.values, values) => {
+            Some(current) if is_changed => {
                 let verb = if overridden.is_some() && own.is_none() {
                     "reset "
                 } else {
@@ -328,7 +321,7 @@ impl<'a> ProfileComparison<'a> {
             .filter(|tag| tag != pack.resolved_version());
         options.tag = other_tag.or(options.tag);
         options.values = self
-            .sendable_values(pack, current, values)
+            .sendable_values(pack, current.filter(|_| !is_changed), values)
             .filter(|values| !values.is_empty());
         self.update.packs.push(options);
         self.update.names_packs |= own.is_some() || kept.is_some() || is_reset;
@@ -391,14 +384,12 @@ impl<'a> ProfileComparison<'a> {
     fn sendable_values(
         &mut self,
         pack: &Pack,
-        current: Option<&Pack>,
+        equivalent: Option<&Pack>,
         values: &str,
     ) -> Option<String> {
         if !has_masked_value(values) {
             // Equivalent values keep the cluster's text, so that no nodes are replaced.
-            let equivalent = current.filter(|current| {
-                !has_masked_value(&current.values) && same_pack_values(&current.values, values)
-            });
+            let equivalent = equivalent.filter(|current| !has_masked_value(&current.values));
             return Some(equivalent.map_or(values, |pack| &pack.values).to_owned());
         }
 
