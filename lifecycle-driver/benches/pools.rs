@@ -118,6 +118,12 @@ async fn measure(pools: usize) -> u64 {
             pools * SIZE,
             peak_memory_mib()
         );
+
+        // At high speed, the client's cached MAAS version would expire while this process computes.
+        if phase == "creation" {
+            testbed.clock().set_speed(1.0).unwrap();
+            driver.status("fleet").await.unwrap();
+        }
     }
     testbed.stop().await;
     requests
