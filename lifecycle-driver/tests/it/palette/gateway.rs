@@ -559,17 +559,21 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
     };
     let url = testbed.palette_url();
     let (own, sent) = ("{env: PALETTE_API_KEY}", write_summaries(testbed));
-    for ((document, positions), place) in [
-        (read(&url, own, &file("missing")), "/maas/api_key"),
-        (read(&url, own, &file("empty")), "/maas/api_key"),
+    let elsewhere = "http://127.0.0.1:9";
+    for ((document, positions), place, can_plan) in [
+        (read(&url, own, &file("missing")), "/maas/api_key", true),
+        (read(&url, own, &file("empty")), "/maas/api_key", true),
         (
             read(&url, &file("empty"), &file("maas")),
             "/palette/api_key",
+            true,
         ),
         // The API key for one Palette is never sent to another URL.
+        (read(elsewhere, own, &file("maas")), "/palette/url", false),
         (
-            read("http://127.0.0.1:9", own, &file("maas")),
-            "/palette/url",
+            read(elsewhere, &file("empty"), &file("maas")),
+            "/palette/api_key",
+            false,
         ),
     ] {
         let found = fixture.driver.check(&located(&document, &positions)).await;
@@ -580,14 +584,16 @@ async fn installation_uses_the_api_keys_named_in_the_document() {
             .driver
             .preview(&located(&document, &positions))
             .await;
-        // A plan does not use the MAAS key of the document.
+        // A plan of the driver's own Palette needs no key of the document.
         let preview = preview.unwrap();
-        let is_warning = preview.warnings.iter().any(|problem| problem.path == place);
-        assert_eq!(
-            preview.feasible,
-            is_warning && place == "/maas/api_key",
-            "{preview}"
-        );
+        assert_eq!(preview.feasible, can_plan, "{preview}");
+        let problems = if can_plan {
+            &preview.warnings
+        } else {
+            &preview.blockers
+        };
+        let named = problems.iter().filter(|problem| problem.path == place);
+        assert_eq!(named.count(), 1, "{place}: {preview}");
         let install = fixture
             .driver
             .clone()
@@ -697,39 +703,4 @@ async fn shortage_in_an_update_plan_points_to_the_gateway_document() {
     assert_eq!(blocker.path, "/machines", "{plan}");
     assert_eq!(blocker.position.unwrap().line, 5);
     assert!(!plan.to_string().contains("control_plane"), "{plan}");
-}
-
-#[tokio::test(start_paused = true)]
-async fn unset_palette_key_is_a_warning_of_the_plan_and_stops_apply() {
-    let fixture = start_palette().await;
-    let with_url = |url: &str| {
-        let access = format!("palette: {{url: '{url}', api_key: {{env: NO_SUCH_VARIABLE}}}}\n");
-        let text = SMALL.replace("NAME", "edge") + &access;
-        read_checked_gateway(&text).unwrap().0
-    };
-    let document = with_url(&fixture.testbed.palette_url());
-    let writes = write_summaries(&fixture.testbed).len();
-
-    let plan = fixture.driver.preview(&document).await.unwrap();
-    assert!(plan.feasible && plan.is_new, "{plan}");
-    let warnings = plan.warnings.iter();
-    let about_key = warnings.filter(|it| it.path == "/palette/api_key");
-    assert_eq!(about_key.count(), 1, "{plan}");
-
-    assert!(!fixture.driver.check(&document).await.ok);
-    let folder = tempfile::tempdir().unwrap();
-    let driver = fixture.driver.clone();
-    let driver = driver.gateway_manifest(folder.path().join("gateway.yaml"));
-    let error = driver
-        .apply(&document, &ApplyOptions::new())
-        .await
-        .unwrap_err();
-    assert!(error.to_string().contains("NO_SUCH_VARIABLE"), "{error}");
-    assert_eq!(write_summaries(&fixture.testbed).len(), writes);
-
-    // The driver's key must not go to another Palette.
-    let elsewhere = with_url("http://127.0.0.9:1");
-    let plan = fixture.driver.preview(&elsewhere).await.unwrap();
-    assert!(!plan.feasible, "{plan}");
-    assert!(plan.to_string().contains("NO_SUCH_VARIABLE"), "{plan}");
 }
