@@ -10,7 +10,7 @@ if [ "${2:-}" = --sources ]; then
     maturin sdist --out "$out"
     exit
 fi
-options=(--quiet --locked --profile "$profile" --target "$target" --out "$out")
+options=(--quiet --locked --profile "$profile" --target "$target" --out "$out" --compression-level 9)
 [ -z "$zig" ] || options+=(--zig)
 [ -z "$glibc" ] || options+=(--compatibility "manylinux_${glibc/./_}")
 maturin build "${options[@]}"
