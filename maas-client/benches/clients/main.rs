@@ -63,7 +63,7 @@ const LISTERS: [Lister; 12] = [
     Lister { name: URLLIB, command: ("BENCH_PYTHON", "urllib"), baseline: URLLIB, target: None },
     Lister { name: "Python, to_dict()", command: ("BENCH_PYTHON", "dicts"), baseline: URLLIB, target: Some([1.1, 1.0]) },
     Lister { name: "CLI, table", command: ("BENCH_PYTHON", "table"), baseline: REQUESTS, target: Some([0.75, 0.3]) },
-    Lister { name: "CLI, -o json", command: ("BENCH_PYTHON", "json"), baseline: URLLIB, target: Some([0.7, 0.5]) },
+    Lister { name: "CLI, -o json", command: ("BENCH_PYTHON", "json"), baseline: URLLIB, target: Some([0.8, 0.5]) },
     Lister { name: "Rust", command: ("", "machines"), baseline: REQUESTS, target: None },
     Lister { name: "Rust, summaries", command: ("", "summaries"), baseline: REQUESTS, target: None },
     Lister { name: FETCH, command: ("BENCH_NODE", "fetch"), baseline: FETCH, target: None },
