@@ -1,5 +1,5 @@
 //! The benchmarks of §4 of the specification. Prints each time next to its target. Asserts the large fleet's memory
-//! use, and that doubling the fleet takes at most 2.3 times the instructions. `languages` measures B10's ratios.
+//! use, and that doubling the fleet takes at most 2.3 times the instructions. `languages` times the bindings.
 //!
 //! Each row runs in its own process, so that heap state from other rows has no effect. `cargo bench --bench engine --
 //! B1 B7` runs only those rows.
